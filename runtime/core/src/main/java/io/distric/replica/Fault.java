@@ -9,28 +9,22 @@ import java.nio.file.Path;
  *     another part of the environment failed
  * @param removed whether the other members have removed this one, so that the logs stay closed
  * @param lacksHeap whether the heap is too small for the stored data
+ * @param isConflict whether a leader lacks committed entries, so that the logs stay closed
  */
-public record Fault(String why, String entry, boolean removed, boolean lacksHeap) {
-  /** Other members get only the text of a fault, so its beginning marks this kind. */
-  private static final String CONFLICT = "two histories of replicated log ";
-
+public record Fault(
+    String why, String entry, boolean removed, boolean lacksHeap, boolean isConflict) {
   /**
    * Returns the fault of a log whose leader lacks committed entries. The logs stay closed.
    *
    * @param folder has the data of all logs in the set
    */
   public static Fault ofConflict(String log, String leader, long committed, Path folder) {
-    return ofEnvironment(
-        CONFLICT
-            + ("'%s' exist: the leader %s lacks entries up to %d that are committed in '%s'. This"
-                    + " folder can have the only copy of acknowledged messages, so it stays as it"
-                    + " is. See 'Two histories' in docs/operate/recovery.md")
-                .formatted(log, leader, committed, folder));
-  }
-
-  /** Whether a text is that of {@link #ofConflict}. */
-  public static boolean isConflict(String why) {
-    return why.startsWith(CONFLICT);
+    String why =
+        ("two histories of replicated log '%s' exist: the leader %s lacks entries up to %d that are"
+             + " committed in '%s'. This folder can have the only copy of acknowledged messages, so"
+             + " it stays as it is. See 'Two histories' in docs/operate/recovery.md")
+            .formatted(log, leader, committed, folder);
+    return new Fault(why, "", false, false, true);
   }
 
   public static Fault ofRemoval() {
@@ -39,18 +33,19 @@ public record Fault(String why, String entry, boolean removed, boolean lacksHeap
             + " join again as a new member",
         "",
         true,
+        false,
         false);
   }
 
   public static Fault ofEnvironment(String why) {
-    return new Fault(why, "", false, false);
+    return new Fault(why, "", false, false, false);
   }
 
   public static Fault ofEnvironment(String why, Throwable failure) {
-    return new Fault(why, "", false, HeapRoom.isLack(failure));
+    return new Fault(why, "", false, HeapRoom.isLack(failure), false);
   }
 
   public static Fault ofEntry(String why, String entry) {
-    return new Fault(why, entry, false, false);
+    return new Fault(why, entry, false, false, false);
   }
 }

@@ -297,7 +297,7 @@ final class OpenLogs {
     return keepers.values().stream()
         .map(LogKeeper::fault)
         .filter(Objects::nonNull)
-        .max(Comparator.comparing(fault -> Fault.isConflict(fault.why())))
+        .max(Comparator.comparing(Fault::isConflict))
         .orElse(null);
   }
 

@@ -70,6 +70,7 @@ final class Supervisor {
   private volatile long recoveredAt;
   private volatile boolean gaveUp;
   private volatile boolean removed;
+  private volatile boolean hasConflict;
   private volatile boolean lacksHeap;
   private volatile String address = "";
   private int port;
@@ -244,12 +245,12 @@ final class Supervisor {
   }
 
   private boolean staysClosed() {
-    return gaveUp || removed || hasConflict();
+    return gaveUp || removed || hasConflict;
   }
 
   /** Whether the logs stay closed, because a leader lacks their committed entries. Any thread. */
   boolean hasConflict() {
-    return Fault.isConflict(lastFault);
+    return hasConflict;
   }
 
   private @Nullable Fault fault() {
@@ -265,6 +266,7 @@ final class Supervisor {
     lacksHeap = fault.lacksHeap();
     stopped = fault.why();
     removed = fault.removed();
+    hasConflict = fault.isConflict();
     lastFault = removed ? "" : fault.why();
     wait = WAIT_MIN;
     waited = Duration.ZERO;

@@ -251,7 +251,7 @@ final class ClusterMember implements LocalCoordinator {
     Partitions all = partitions;
     return open == null || all == null
         ? settings.report()
-        : settings.report(all.replicas(open), open.recentFault());
+        : settings.report(all.replicas(open), open.recentFault(), open.hasConflict());
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.distric.verticle.cluster;
 
-import io.distric.replica.Fault;
 import io.distric.replica.supervision.SupervisedGroup;
 import io.distric.telemetry.Health;
 import io.distric.verticle.data.DamageMeters;
@@ -153,14 +152,14 @@ final class ReplicaComparison {
   private Health.Result findFaults(ReplicaReport own, boolean conflicts) {
     Map<String, ReplicaReport> reports = new HashMap<>(Map.of(cluster.node(), own));
     others.membersAndJoining().forEach(peer -> reports.put(peer.node(), peer.replicas()));
-    reports.values().removeIf(report -> Fault.isConflict(report.fault()) != conflicts);
+    reports.values().removeIf(report -> report.hasConflict() != conflicts);
     List<String> faults = new ArrayList<>();
     reports.forEach((node, report) -> addFault(faults, node, report));
     return warning(faults);
   }
 
   private static void addFault(List<String> faults, String node, ReplicaReport report) {
-    if (Fault.isConflict(report.fault())) {
+    if (report.hasConflict()) {
       faults.add("coordinator %s has stopped its logs, because %s".formatted(node, report.fault()));
     } else if (!report.fault().isEmpty()) {
       faults.add(

@@ -51,13 +51,16 @@ final class SharedSettings {
 
   /** The report of this node without its replicas. */
   ReplicaReport report() {
-    return report(Map.of(), "");
+    return report(Map.of(), "", false);
   }
 
-  ReplicaReport report(Map<String, ReplicaReport.Replica> logs, String fault) {
+  ReplicaReport report(Map<String, ReplicaReport.Replica> logs, String fault, boolean conflict) {
     // The fields count only for a new cluster, so they are no part of the differences.
     Map<String, String> reported = new TreeMap<>(values);
     reported.put(PARTITION_BY, partitionBy);
+    if (conflict) {
+      reported.put(ReplicaReport.CONFLICT, "");
+    }
     return new ReplicaReport(reported, logs, fault, zone);
   }
 

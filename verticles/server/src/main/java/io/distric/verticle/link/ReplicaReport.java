@@ -19,6 +19,9 @@ public record ReplicaReport(
   /** Stands for a coordinator that has sent no report. */
   public static final ReplicaReport NONE = new ReplicaReport(Map.of(), Map.of(), "", "");
 
+  /** This key among the settings says that the fault is a conflict with the leader's log. */
+  public static final String CONFLICT = "conflict";
+
   public ReplicaReport {
     settings = Map.copyOf(settings);
     logs = Map.copyOf(logs);
@@ -31,6 +34,11 @@ public record ReplicaReport(
    *     the catalog
    */
   public record Replica(LogProgress progress, long stateIndex, long stateHash) {}
+
+  /** Whether its logs stay closed, because a leader lacks their committed entries. */
+  public boolean hasConflict() {
+    return settings.containsKey(CONFLICT);
+  }
 
   io.distric.grpc.v1.ReplicaReport encode() {
     var report = io.distric.grpc.v1.ReplicaReport.newBuilder();
