@@ -405,8 +405,8 @@ public sealed interface Command {
   /** Continues a detached step with the mark for the hash of its key, see {@code UsedKey}. */
   record ResumeDetached(UUID instance, int ordinal, long key, String mark) implements Command {}
 
-  /** Adds input to the dead letters. */
-  record KeepInput(RefusedRecord.InvalidInput input) implements Command {}
+  /** Adds input to the dead letters. Their limit does not refuse it if it {@code isAdmitted}. */
+  record KeepInput(RefusedRecord.InvalidInput input, boolean isAdmitted) implements Command {}
 
   /** Removes failed instances above a limit; from engine level 8 on, only some at once. */
   record LimitDeadLetters(long bytesMax) implements Command {}

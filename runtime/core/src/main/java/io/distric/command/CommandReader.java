@@ -84,7 +84,7 @@ final class CommandReader {
       case CommandWriter.RESUME_DETACHED ->
           new Command.ResumeDetached(in.uuid(), number(), in.i64(), word());
       case CommandWriter.KEEP_INPUT ->
-          new Command.KeepInput(RefusedRecord.InvalidInput.readFrom(in));
+          new Command.KeepInput(RefusedRecord.InvalidInput.readFrom(in), in.flag());
       case CommandWriter.LIMIT_TASKS ->
           new Command.LimitTasks(word(), TaskLimit.readFrom(in), in.varintIn(1, Integer.MAX_VALUE));
       case CommandWriter.LIMIT_CONNECTION ->

@@ -186,7 +186,7 @@ final class CommandWriter {
       case Command.DiscardDeadLetter(UUID instance) -> writeDiscard(instance);
       case Command.DeliverDeadLetter(UUID id) -> writeDeliver(id);
       case Command.ResumeDetached resume -> writeDetached(resume);
-      case Command.KeepInput(var input) -> writeInput(input);
+      case Command.KeepInput keep -> writeInput(keep);
       case Command.LimitDeadLetters(long bytesMax) -> {
         out.u8(DISCARD);
         out.flag(false);
@@ -232,9 +232,10 @@ final class CommandWriter {
     word(resume.mark());
   }
 
-  private void writeInput(RefusedRecord.InvalidInput input) {
+  private void writeInput(Command.KeepInput keep) {
     out.u8(KEEP_INPUT);
-    input.writeTo(out);
+    keep.input().writeTo(out);
+    out.flag(keep.isAdmitted());
   }
 
   private void writeAttempt(int tag, UUID task, int attempt) {

@@ -150,6 +150,48 @@ final class DeadRequestsNodeTest {
     assertEquals(202, hook("b").statusCode());
   }
 
+  @Test
+  void shouldRunNoElementOfAListThatItRefusesForLackOfRoom() throws Exception {
+    // given: one invalid element fills the list, and two fill its reserve
+    String rules =
+        """
+        schemas: [{name: Placed, message: true, match: {expr: "true"}, fields: {n: int}}]
+        endpoints:
+          # intended: R512
+          - {name: shop, verify: 'bearer(secret("token"))', each: body()}
+        rules:
+          - {id: placed, on: Placed, when: {expr: n > 0}, actions: [{workflow: order}]}
+        workflows: [{id: order, tasks: [{id: w, wait: {signal: paid}}]}]
+        """;
+    start(rules, "coordinate.deadInputBytesMax", "700");
+
+    // when
+    List<Integer> statuses = new ArrayList<>();
+    for (String list : List.of("7", "8", "8", "{'n':2}", "{'n':'x'}", "{'n':'y'}")) {
+      statuses.add(post("[{'n':1}," + list + "]").statusCode());
+    }
+
+    // then
+    assertEquals(List.of(202, 503, 503, 202, 202, 503), statuses);
+    assertEquals(List.of("input", "input"), column("kind"));
+    assertEquals(4, run("instance list --workflow order -o name").lines().count());
+  }
+
+  @Test
+  void shouldListAnElementWithoutAnIdOnceIfTheOthersShowARepetition() throws Exception {
+    // given
+    start(RULES);
+    String list = "[{'event':'%s','id':'x'},7,7]";
+
+    // when
+    for (String event : List.of("a", "a", "b")) {
+      assertEquals(202, post(list.formatted(event)).statusCode());
+    }
+
+    // then
+    assertEquals(4, column("kind").size());
+  }
+
   private void start(String rules, String... more) throws Exception {
     Path secrets = Files.createDirectories(dir.resolve("secrets"));
     Files.writeString(secrets.resolve("token"), "hook-token");
@@ -168,7 +210,10 @@ final class DeadRequestsNodeTest {
 
   /** The second element has no field {@code event}. */
   private HttpResponse<String> hook(String id) throws Exception {
-    String body = "[{'event':'e','id':'x'},{'number':77,'id':'%s-late','n':1}]".formatted(id);
+    return post("[{'event':'e','id':'x'},{'number':77,'id':'%s-late','n':1}]".formatted(id));
+  }
+
+  private HttpResponse<String> post(String body) throws Exception {
     return node.post(
         "/hooks/shop", "application/json", json(body), "Authorization", "Bearer hook-token");
   }

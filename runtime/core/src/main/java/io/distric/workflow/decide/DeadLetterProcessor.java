@@ -2,8 +2,8 @@ package io.distric.workflow.decide;
 
 import io.distric.api.Event;
 import io.distric.api.Status;
+import io.distric.command.Command.KeepInput;
 import io.distric.command.EngineFeature;
-import io.distric.command.RefusedRecord.InvalidInput;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.EntryBudget;
 import io.distric.workflow.outcome.Outcome;
@@ -27,12 +27,15 @@ final class DeadLetterProcessor {
   private DeadLetterProcessor() {}
 
   /** Decides to add invalid input. Without room, its sender has to wait. */
-  static void keep(Decision decision, EngineState state, InvalidInput input) {
-    DeadRequests.Added added = DeadRequests.Added.of(input);
-    String noRoom =
-        state.has(EngineFeature.DEAD_REQUESTS)
-            ? state.deadRequests.noRoom(added.content())
-            : "the partition has not reached its new engine level yet; try again";
+  static void keep(Decision decision, EngineState state, KeepInput keep) {
+    if (!state.has(EngineFeature.DEAD_REQUESTS)) {
+      decision.reject(
+          Outcome.Reason.OVERLOADED,
+          "the partition has not reached its new engine level yet; try again");
+      return;
+    }
+    DeadRequests.Added added = DeadRequests.Added.of(keep.input());
+    String noRoom = keep.isAdmitted() ? null : state.deadRequests.noRoom(added.content());
     if (noRoom == null) {
       decision.change(state.deadRequests, added);
     } else {

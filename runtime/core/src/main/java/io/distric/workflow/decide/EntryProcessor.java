@@ -142,7 +142,7 @@ public final class EntryProcessor {
       case Command.DeliverDeadLetter(UUID id) ->
           new Redelivery(new StartingSignals(state, StartHeaders::ofOnlyRun), id).process(runner);
       case Command.ResumeDetached resume -> resume(resume);
-      case Command.KeepInput(var input) -> decide(d -> DeadLetterProcessor.keep(d, state, input));
+      case Command.KeepInput keep -> decide(d -> DeadLetterProcessor.keep(d, state, keep));
       case Command.LimitDeadLetters(long max) ->
           decide(d -> DeadLetterProcessor.limit(d, state, max));
       case Command.Erase erase -> new ErasureProcessor(state, runner).erase(erase);

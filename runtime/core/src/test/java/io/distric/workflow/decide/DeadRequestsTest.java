@@ -254,7 +254,7 @@ final class DeadRequestsTest {
   private static Command input(String id) {
     RefusedRecord origin = new RefusedRecord("topic", 1, 0, "DC-1001", "not JSON");
     return new Command.KeepInput(
-        new InvalidInput("kafka", origin, id, null, null, null, bytes("{broken")));
+        new InvalidInput("kafka", origin, id, null, null, null, bytes("{broken")), false);
   }
 
   private Outcome run(Command command) {

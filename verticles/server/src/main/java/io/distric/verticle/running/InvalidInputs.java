@@ -5,6 +5,8 @@ import io.distric.command.Command;
 import io.distric.command.EngineFeature;
 import io.distric.command.RefusedRecord.InvalidInput;
 import io.distric.protocol.CommandResult;
+import io.distric.workflow.PartitionEngine;
+import io.distric.workflow.state.requests.RequestLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,12 +19,32 @@ public record InvalidInputs(RunningNamespace namespace) {
     return EngineFeature.DEAD_REQUESTS.isIn(namespace.upgrade.highestLevel());
   }
 
-  /** Completes when an input is stored safely, or with the reason why it is not. */
-  public CompletableFuture<Optional<Problem>> keep(InvalidInput input) {
-    int partition = Math.floorMod(input.origin().part().hashCode(), namespace.partitions.size());
+  /**
+   * Returns why the list for a part has no room, as far as this node has applied the log.
+   *
+   * @param factor multiplies the limit
+   */
+  public Optional<String> noRoom(String part, int factor) {
+    PartitionEngine engine = namespace.partitions.machine(partition(part)).engine();
+    RequestLimits limits = RequestLimits.of(engine.values());
+    return engine.deadRequests().otherBytes() / factor < limits.otherBytes()
+        ? Optional.empty()
+        : Optional.of(limits.noRoomForInput());
+  }
+
+  private int partition(String part) {
+    return Math.floorMod(part.hashCode(), namespace.partitions.size());
+  }
+
+  /**
+   * Completes when an input is stored safely, or with the reason why it is not.
+   *
+   * @param isAdmitted whether the caller has asked {@link #noRoom}, and can no longer refuse it
+   */
+  public CompletableFuture<Optional<Problem>> keep(InvalidInput input, boolean isAdmitted) {
     return namespace
         .gateway
-        .send(partition, List.of(new Command.KeepInput(input)))
+        .send(partition(input.origin().part()), List.of(new Command.KeepInput(input, isAdmitted)))
         .thenApply(
             result ->
                 result instanceof CommandResult.Refused(Problem problem)

@@ -146,7 +146,7 @@ record SourceHome(
             record.context(),
             record.content());
     return inputs
-        .keep(input)
+        .keep(input, false)
         .thenApply(
             problem -> {
               refusals.increment(problem.isEmpty() ? 1 : 0);

@@ -142,13 +142,8 @@ public final class DeadRequests implements StatePart<DeadRequests.Change> {
    * that nothing is too large for an empty list.
    */
   public @Nullable String noRoom(RequestContent content) {
-    long bytesMax = moment.get().limits.otherBytes();
-    return otherBytes() < bytesMax || isListed(content)
-        ? null
-        : "the dead letters of the kinds 'start' and 'input' have reached"
-            + " coordinate.deadInputBytesMax ("
-            + bytesMax
-            + " bytes); deliver or discard some, see 'distric dead-letter list'";
+    RequestLimits limits = moment.get().limits;
+    return otherBytes() < limits.otherBytes() || isListed(content) ? null : limits.noRoomForInput();
   }
 
   private boolean isListed(RequestContent content) {

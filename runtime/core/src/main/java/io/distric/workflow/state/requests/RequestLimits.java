@@ -32,6 +32,13 @@ public record RequestLimits(long signalBytes, long otherBytes, long strayMillis)
     return new RequestLimits(numbers.getLong(), numbers.getLong(), numbers.getLong());
   }
 
+  /** Returns the reason for a refusal at the limit of input. */
+  public String noRoomForInput() {
+    return "the dead letters of the kind 'input' have reached coordinate.deadInputBytesMax ("
+        + otherBytes
+        + " bytes); deliver or discard some, see 'distric dead-letter list --kind input'";
+  }
+
   /** Returns the command that stores these limits. */
   public Command.SetValue toCommand() {
     ByteBuffer value = ByteBuffer.allocate(BYTES);

@@ -357,13 +357,14 @@ final class EndpointRequest implements Upload.Receiver {
       }
     }
     MessageContext context = context();
-    if (messages > 0) {
-      admit(messages, bytes, context == null ? 0 : (long) messages * context.addedBytes());
-    }
-    Origin origin = origin();
     InvalidElements invalid =
         new InvalidElements(
             server.inputs(), EndpointClients.name(endpoint.name()), context, elements);
+    if (messages > 0) {
+      invalid.admit();
+      admit(messages, bytes, context == null ? 0 : (long) messages * context.addedBytes());
+    }
+    Origin origin = origin();
     CollectedReplies replies =
         new CollectedReplies(elements.size(), all -> answer(all, expected, invalid));
     if (elements.isEmpty()) {
