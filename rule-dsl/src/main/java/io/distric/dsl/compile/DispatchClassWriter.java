@@ -16,56 +16,117 @@ import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Generates a class that evaluates many conditions and expressions. Each has a number, by which the
  * methods {@code test} and {@code value} of the class select it.
+ *
+ * <p>Classes and their methods have a limited size. So a full class is followed by another one,
+ * which passes the lower numbers on to it.
  */
 final class DispatchClassWriter {
 
-  private final MethodTypeDesc test;
-  private final MethodTypeDesc value;
-  private final HiddenClassWriter code;
-  private final List<String> tests = new ArrayList<>();
-  private final List<String> values = new ArrayList<>();
+  /** HotSpot would not compile a switch with many more cases. */
+  private static final int CASES_MAX = 800;
+
+  private final ClassDesc context;
+  private final List<Part> parts = new ArrayList<>(1);
+  private boolean staysInClass;
+
+  /** One class. */
+  private record Part(HiddenClassWriter code, Cases tests, Cases values) {}
+
+  /**
+   * The methods of a class that have one result type.
+   *
+   * @param first the number of the first method
+   */
+  private record Cases(MethodTypeDesc type, int first, List<String> methods) {
+
+    int end() {
+      return first + methods.size();
+    }
+
+    int add(HiddenClassWriter code, NameWriter names, Consumer<ExpressionWriter> body) {
+      methods.add(code.method(type, names, body));
+      return end() - 1;
+    }
+  }
 
   /** Starts a class whose code reads names from a context of this type. */
   DispatchClassWriter(ClassDesc context) {
-    code = new HiddenClassWriter(context);
-    test = code.type(ConstantDescs.CD_boolean);
-    value = code.type(VALUE);
+    this.context = context;
+    beginClass(0, 0);
   }
 
   /** Adds a condition and returns its number. */
   int test(NameWriter names, Consumer<ExpressionWriter> body) {
-    tests.add(code.method(test, names, body));
-    return tests.size() - 1;
+    Part part = withRoom();
+    return part.tests.add(part.code, names, body);
   }
 
   /** Adds an expression and returns its number. */
   int value(NameWriter names, Consumer<ExpressionWriter> body) {
-    values.add(code.method(value, names, body));
-    return values.size() - 1;
+    Part part = withRoom();
+    return part.values.add(part.code, names, body);
   }
 
-  /** The name of the method that computes an expression. */
+  /** Adds conditions and expressions that call each other by their {@link #method}. */
+  <R> R inOneClass(Supplier<R> adding) {
+    var _ = withRoom();
+    staysInClass = true;
+    R result = adding.get();
+    staysInClass = false;
+    return result;
+  }
+
+  /** The name of the method that computes an expression of the current class. */
   String method(int expression) {
-    return values.get(expression);
+    Cases values = parts.getLast().values;
+    return values.methods.get(expression - values.first);
   }
 
   boolean isEmpty() {
-    return tests.isEmpty() && values.isEmpty();
+    return parts.getLast().tests.end() == 0 && parts.getLast().values.end() == 0;
   }
 
-  /** Loads the class, which implements {@code type}, and creates its only instance. */
+  /** Loads the code, and returns an object that implements {@code type} with it. */
   <T> T define(Class<T> type) {
+    T defined = define(parts.getFirst(), type, null);
+    for (Part part : parts.subList(1, parts.size())) {
+      defined = define(part, type, defined);
+    }
+    return defined;
+  }
+
+  private Part withRoom() {
+    Part last = parts.getLast();
+    if (!staysInClass && last.tests.methods.size() + last.values.methods.size() >= CASES_MAX) {
+      beginClass(last.tests.end(), last.values.end());
+    }
+    return parts.getLast();
+  }
+
+  private void beginClass(int firstTest, int firstValue) {
+    HiddenClassWriter code = new HiddenClassWriter(context);
+    parts.add(
+        new Part(
+            code,
+            new Cases(code.type(ConstantDescs.CD_boolean), firstTest, new ArrayList<>()),
+            new Cases(code.type(VALUE), firstValue, new ArrayList<>())));
+  }
+
+  private static <T> T define(Part part, Class<T> type, @Nullable T earlier) {
+    Dispatch dispatch = new Dispatch(part.code, ClassDescriptors.of(type), earlier);
     Class<?> generated =
-        code.define(
+        part.code.define(
             builder -> {
-              builder.withInterfaceSymbols(ClassDescriptors.of(type));
+              builder.withInterfaceSymbols(dispatch.implemented);
               withConstructor(builder);
-              dispatch(builder, "test", tests, test);
-              dispatch(builder, "value", values, value);
+              dispatch.write(builder, "test", part.tests);
+              dispatch.write(builder, "value", part.values);
             });
     try {
       return type.cast(
@@ -90,32 +151,54 @@ final class DispatchClassWriter {
                 .return_());
   }
 
-  /** Generates the method that calls another one by its number. */
-  private void dispatch(
-      ClassBuilder builder, String name, List<String> methods, MethodTypeDesc type) {
-    builder.withMethodBody(
-        name,
-        type.insertParameterTypes(0, INT),
-        ClassFile.ACC_PUBLIC,
-        body -> choose(body, methods, type));
-  }
+  /**
+   * Generates the methods that call another one by its number.
+   *
+   * @param earlier has the lower numbers; null in the first class
+   */
+  private record Dispatch(HiddenClassWriter code, ClassDesc implemented, @Nullable Object earlier) {
 
-  private void choose(CodeBuilder body, List<String> methods, MethodTypeDesc type) {
-    var none = body.newLabel();
-    List<SwitchCase> cases = new ArrayList<>();
-    for (int i = 0; i < methods.size(); i++) {
-      cases.add(SwitchCase.of(i, body.newLabel()));
+    void write(ClassBuilder builder, String name, Cases cases) {
+      MethodTypeDesc type = cases.type.insertParameterTypes(0, INT);
+      builder.withMethodBody(
+          name,
+          type,
+          ClassFile.ACC_PUBLIC,
+          body -> {
+            choose(body, cases);
+            passOn(body, name, type);
+          });
     }
-    if (!cases.isEmpty()) {
-      body.iload(1).tableswitch(none, cases);
+
+    private void choose(CodeBuilder body, Cases cases) {
+      var none = body.newLabel();
+      List<SwitchCase> all = new ArrayList<>();
+      for (int number = cases.first; number < cases.end(); number++) {
+        all.add(SwitchCase.of(number, body.newLabel()));
+      }
+      if (!all.isEmpty()) {
+        body.iload(1).tableswitch(none, all);
+      }
+      for (SwitchCase one : all) {
+        body.labelBinding(one.target())
+            .aload(2)
+            .invokestatic(code.self(), cases.methods.get(one.caseValue() - cases.first), cases.type)
+            .return_(TypeKind.from(cases.type.returnType()));
+      }
+      body.labelBinding(none);
     }
-    for (SwitchCase one : cases) {
-      body.labelBinding(one.target())
+
+    private void passOn(CodeBuilder body, String name, MethodTypeDesc type) {
+      if (earlier == null) {
+        // Callers only use numbers that this class writer has returned.
+        body.aconst_null().athrow();
+        return;
+      }
+      code.constant(body, earlier, implemented);
+      body.iload(1)
           .aload(2)
-          .invokestatic(code.self(), methods.get(one.caseValue()), type);
-      body.return_(TypeKind.from(type.returnType()));
+          .invokeinterface(implemented, name, type)
+          .return_(TypeKind.from(type.returnType()));
     }
-    // Callers only use numbers that this class writer has returned.
-    body.labelBinding(none).aconst_null().athrow();
   }
 }

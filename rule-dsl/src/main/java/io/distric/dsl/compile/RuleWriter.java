@@ -74,6 +74,11 @@ final class RuleWriter {
 
   /** Generates the methods of the rule. The result completes the rule with the loaded class. */
   Function<RuleCode, PlannedRule> write(SharedExpressions.Plan plan) {
+    // Only the methods of variables are called by their names.
+    return rule.lets().isEmpty() ? methods(plan) : classWriter.inOneClass(() -> methods(plan));
+  }
+
+  private Function<RuleCode, PlannedRule> methods(SharedExpressions.Plan plan) {
     for (int i = 0; i < rule.lets().size(); i++) {
       let(i);
     }
