@@ -181,11 +181,10 @@ final class DeadRequestsNodeTest {
   void shouldListAnElementWithoutAnIdOnceIfTheOthersShowARepetition() throws Exception {
     // given
     start(RULES);
-    String list = "[{'event':'%s','id':'x'},7,7]";
 
     // when
     for (String event : List.of("a", "a", "b")) {
-      assertEquals(202, post(list.formatted(event)).statusCode());
+      assertEquals(202, post("[{'event':'%s','id':'x'},7,7]".formatted(event)).statusCode());
     }
 
     // then

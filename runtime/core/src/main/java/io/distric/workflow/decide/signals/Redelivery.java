@@ -57,7 +57,7 @@ public final class Redelivery {
     if (open.isEmpty()) {
       return lost.routed().signal().start() == null || lost.routed().key() == null
           ? impossible(noReceiver(lost))
-          : decider.decide(decision -> start(decision, lost.routed()));
+          : decider.decide(decision -> start(decision, lost));
     }
     return lost.reach().cancels()
         ? cancelAll(open, lost, decider)
@@ -99,7 +99,8 @@ public final class Redelivery {
         : "instance " + lost.instance() + " is not open; retry or restart it first, or discard it";
   }
 
-  private void start(Decision decision, RoutedSignal routed) {
+  private void start(Decision decision, LostSignal lost) {
+    RoutedSignal routed = lost.routed();
     // The signal would start the version of its own time, which does not look at the used keys.
     if (state.has(EngineFeature.CLAIMED_KEYS)
         && OnceTimes.find(state.values.all(), routed.workflow()).isPresent()) {
@@ -114,7 +115,7 @@ public final class Redelivery {
       decision.events.clear();
       decision.answer(impossible(String.valueOf(receipt.reason())));
     } else {
-      new Strays(state, decision).settle(routed, receipt.status(), receipt.instance());
+      new Strays(state, decision).settle(lost, receipt.status(), receipt.instance());
       remove(decision);
     }
   }
@@ -151,7 +152,7 @@ public final class Redelivery {
     }
     SignalDelivery.deliver(state, decision, receiver, signal, SignalDelivery.Address.KEY);
     if (publish(decision, lost, receiver)) {
-      new Strays(state, decision).delivered(lost.routed(), receiver);
+      new Strays(state, decision).delivered(lost, receiver);
       remove(decision);
     }
   }

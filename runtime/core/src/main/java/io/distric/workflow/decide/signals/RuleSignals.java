@@ -239,8 +239,11 @@ public final class RuleSignals {
         PassedSignals.Sought sought =
             new PassedSignals.Sought(key, id(actions.getFirst().routed), i);
         earlier = new PassedSignals(state).locate(earlier, sought);
-        receipt = earlier.equals(first.signals().get(i)) ? receipt : receipt.withSignal(i, earlier);
       }
+      if (routed != null && state.has(EngineFeature.DEAD_REQUESTS)) {
+        earlier = Strays.followOperator(state, earlier, routed.signal(), hasTwin(routed));
+      }
+      receipt = earlier.equals(first.signals().get(i)) ? receipt : receipt.withSignal(i, earlier);
       InstanceState receiver = routed == null ? null : restarted(earlier, routed);
       if (routed != null
           && receiver != null
@@ -250,6 +253,14 @@ public final class RuleSignals {
       }
     }
     return receipt;
+  }
+
+  private boolean hasTwin(RoutedSignal routed) {
+    return actions.stream()
+            .filter(it -> it.routed.workflow().equals(routed.workflow()))
+            .filter(it -> it.routed.signal().name().equals(routed.signal().name()))
+            .count()
+        > 1;
   }
 
   /** The receipt of such a signal is always up to date. */

@@ -4,6 +4,7 @@ import io.distric.api.SignalReceipt;
 import io.distric.api.SignalStatus;
 import io.distric.command.EngineFeature;
 import io.distric.command.Reach;
+import io.distric.message.Xxh64;
 import io.distric.protocol.OnceTimes;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.state.EngineState;
@@ -19,6 +20,7 @@ import io.distric.workflow.state.steps.Signal;
 import io.distric.workflow.state.steps.SignalOrigin;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -152,13 +154,54 @@ public record Strays(EngineState state, Decision decision) {
   }
 
   /** Notes that an operator has delivered a dead letter, so that no repetition delivers it too. */
-  void delivered(RoutedSignal routed, InstanceState receiver) {
-    Signal signal = routed.signal();
+  void delivered(LostSignal lost, InstanceState receiver) {
+    Signal signal = lost.routed().signal();
     if (signal.id() != Signal.NO_ID) {
       UUID outermost = SignalDelivery.outermost(state, receiver);
       decision.change(state.dedup, RestartLinks.toNewReceiver(outermost, signal.id(), state.now));
-      settle(routed, SignalStatus.DELIVERED, receiver.header.id());
+      settle(lost, SignalStatus.DELIVERED, receiver.header.id());
     }
+  }
+
+  /**
+   * Changes the result for a dead letter that an operator has delivered. A signal from before
+   * engine level 13 does not know its message, so it leaves links for {@link #followOperator}.
+   */
+  void settle(LostSignal lost, SignalStatus status, @Nullable UUID receiver) {
+    settle(lost.routed(), status, receiver);
+    Signal signal = lost.routed().signal();
+    UUID holder = lost.instance();
+    if (signal.origin() == null && holder != null && receiver != null) {
+      RestartLinks links = new RestartLinks(state.dedup);
+      for (String mark : List.of(mark(signal, false), mark(signal, true))) {
+        decision.change(
+            state.dedup, links.toHanded(holder, signal.id(), mark, receiver, state.now));
+      }
+    }
+  }
+
+  /**
+   * Returns the result of a repeated signal with the instance that an operator has given it to.
+   *
+   * @param hasTwin whether its message has another signal with this name for the workflow
+   */
+  static SignalReceipt followOperator(
+      EngineState state, SignalReceipt earlier, Signal signal, boolean hasTwin) {
+    return Optional.ofNullable(earlier.instance())
+        .filter(_ -> earlier.status() == SignalStatus.DELIVERED)
+        .flatMap(
+            it -> new RestartLinks(state.dedup).handedTo(it, signal.id(), mark(signal, hasTwin)))
+        .map(
+            it ->
+                new SignalReceipt(
+                    earlier.workflow(), earlier.name(), SignalStatus.DELIVERED, it, null, null))
+        .orElse(earlier);
+  }
+
+  /** Rules can compute another payload for a repetition, so it counts only where it must. */
+  private static String mark(Signal signal, boolean withPayload) {
+    byte[] payload = signal.payload();
+    return signal.name() + "\n" + (withPayload ? Xxh64.hash(payload, 0, payload.length) : 0);
   }
 
   /** Returns whether an instance has got a signal from an operator or from a repetition. */

@@ -4,6 +4,7 @@ import io.distric.workflow.outcome.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +19,10 @@ public record RestartLinks(DedupWindow dedup) {
   private static final String RECEIVER = SentSignal.client("\nreceiver");
   private static final String OUTERMOST = SentSignal.client("\noutermost");
   private static final String AGAIN = SentSignal.client("\nagain");
+  private static final String HANDED = SentSignal.client("\nhanded");
+
+  /** Maximum number of deliveries of one signal by operators that a repetition follows. */
+  private static final int HANDED_MAX = 100;
 
   /** Returns the record that leads from an ended instance to its restart. */
   public static DedupRecord toRestart(UUID ended, UUID started, long now) {
@@ -39,6 +44,29 @@ public record RestartLinks(DedupWindow dedup) {
   /** Returns the record that a repetition or an operator has given a signal to an instance. */
   public static DedupRecord toNewReceiver(UUID outermost, long signal, long now) {
     return link(AGAIN, outermost + "\n" + signal, outermost, now);
+  }
+
+  /**
+   * Returns the record that leads from the holder of an unused signal to the instance to which an
+   * operator has delivered it.
+   *
+   * @param mark tells the signal from the others of its message
+   */
+  public DedupRecord toHanded(UUID holder, long signal, String mark, UUID receiver, long now) {
+    return link(HANDED, handedFrom(holder, signal, mark), receiver, now);
+  }
+
+  /** Returns the last instance in the chain of {@link #toHanded}. */
+  public Optional<UUID> handedTo(UUID holder, long signal, String mark) {
+    Function<UUID, Optional<UUID>> next = it -> follow(HANDED, handedFrom(it, signal, mark));
+    return Stream.iterate(next.apply(holder), Optional::isPresent, it -> it.flatMap(next))
+        .limit(HANDED_MAX)
+        .flatMap(Optional::stream)
+        .reduce((_, later) -> later);
+  }
+
+  private String handedFrom(UUID holder, long signal, String mark) {
+    return outermost(holder, signal) + "\n" + signal + "\n" + mark;
   }
 
   /** Returns whether there is the record of {@link #toNewReceiver}. */

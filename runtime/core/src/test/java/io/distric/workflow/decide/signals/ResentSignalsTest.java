@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests repeated signals whose instances were restarted, and repeated kept signals. */
 final class ResentSignalsTest {
@@ -28,6 +30,17 @@ final class ResentSignalsTest {
       """
       workflow main {
         repeat r: until false with { max: 99, every: 1ms } {
+          wait p: signal("paid")
+          task book: t.book { n: p.result.n } after p
+        }
+      }
+      """;
+
+  private static final String LATE =
+      """
+      workflow main {
+        wait go: signal("go")
+        repeat r: until false with { max: 99, every: 1ms } after go {
           wait p: signal("paid")
           task book: t.book { n: p.result.n } after p
         }
@@ -198,6 +211,37 @@ final class ResentSignalsTest {
     // then
     assertEquals(first, receiver(payment));
     assertEquals(List.of("kept"), statuses(rig.world.run(kept)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {12, 13})
+  void shouldNotRepeatASignalThatAnOperatorHasDelivered(int level) {
+    // given: an instance ends with two signals of one message, and an operator delivers the second
+    rig = new SignalRig(new TestWorld(LATE, level));
+    UUID first = start();
+    Command message =
+        rig.message(
+            List.of(), signal("paid", "L", "{'n':1}", 0), signal("paid", "L", "{'n':2}", 0));
+    rig.world.run(message);
+    rig.world.run(new Command.RaiseLevel(13));
+    UUID second = restart(first);
+    var listed = rig.world.rig.engine.deadRequests().all();
+    assertEquals(2, listed.size());
+    rig.world.run(new Command.DeliverDeadLetter(listed.lastKey()));
+
+    // when
+    rig.world.run(message);
+    List<UUID> receivers =
+        receipt(rig.world.run(message)).signals().stream().map(it -> it.instance()).toList();
+
+    // then
+    rig.send(signal("go", "L", "{}", 0));
+    for (int round = 0; round < 3; round++) {
+      rig.world.advance(1);
+    }
+    assertEquals(List.of("book 2", "book 1"), rig.world.requests);
+    assertEquals(List.of(second, second), receivers);
+    assertEquals(0, rig.world.rig.engine.deadRequests().all().size());
   }
 
   private UUID start() {
