@@ -208,16 +208,16 @@ coordinate:
   # Maximum memory for the signals of a partition that wait for their workflow instance. One client
   # can use half of it; further messages get status 429. Partitions share a percentage.
   keptSignalBytesMax: 2%
-  # Maximum memory for the signals and cancellations among the dead letters of a partition. One
-  # rule can use half of it; further ones are only counted, and no message is refused. Partitions
-  # share a percentage.
+  # Maximum memory for the signals, cancellations and skipped starts among the dead letters of a
+  # partition. One rule can use half of it; further ones are only counted, and no message is
+  # refused. Partitions share a percentage.
   straySignalBytesMax: 1%
-  # Time after which a signal or cancellation that has found no instance leaves the dead letters;
-  # 0s: no time limit.
+  # Time after which a skipped start, or a signal or cancellation that has found no instance,
+  # leaves the dead letters; 0s: no time limit.
   straySignalRetention: 14d
-  # Maximum memory for the invalid input and the skipped starts among the dead letters of a
-  # partition. At the limit, further ones are not confirmed: clients have to repeat them, and
-  # brokers wait. Partitions share a percentage.
+  # Maximum memory for the invalid input among the dead letters of a partition. At the limit,
+  # further input is not confirmed: webhooks have to repeat it, and brokers wait. Partitions share
+  # a percentage.
   deadInputBytesMax: 1%
   # Time without a heartbeat after which a worker is considered lost and its tasks are assigned
   # again; at least twice `execute.heartbeat`.

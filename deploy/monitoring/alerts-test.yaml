@@ -282,12 +282,12 @@ tests:
         alertname: DistricDeadInputNearLimit
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "invalid input and skipped starts take at least 80 % of coordinate.deadInputBytesMax"}
+            exp_annotations: {summary: "invalid input takes at least 80 % of coordinate.deadInputBytesMax"}
       - eval_time: 1m
         alertname: DistricSignalsUnlisted
         exp_alerts:
           - exp_labels: {severity: critical, workflow: order, rule: paid}
-            exp_annotations: {summary: "unused signals for workflow order were only counted, and cannot be delivered"}
+            exp_annotations: {summary: "unused signals or starts for workflow order were only counted, and cannot be delivered"}
       - eval_time: 5m
         alertname: DistricRequestsUnused
       - eval_time: 16m

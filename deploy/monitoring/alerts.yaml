@@ -137,13 +137,13 @@ groups:
         for: 0m
         labels: {severity: critical}
         annotations:
-          summary: "unused signals for workflow {{ $labels.workflow }} were only counted, and cannot be delivered"
+          summary: "unused signals or starts for workflow {{ $labels.workflow }} were only counted, and cannot be delivered"
       - alert: DistricDeadInputNearLimit
         expr: max by (namespace) (distric_dead_input_ratio) >= 0.8
         for: 0m
         labels: {severity: critical}
         annotations:
-          summary: "invalid input and skipped starts take at least 80 % of coordinate.deadInputBytesMax"
+          summary: "invalid input takes at least 80 % of coordinate.deadInputBytesMax"
       - alert: DistricDeadLettersRemoved
         expr: sum by (namespace) (increase(distric_dead_letters_removed_total{kind!="fail_step"}[10m])) > 0
         for: 0m

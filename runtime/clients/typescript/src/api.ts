@@ -4095,7 +4095,7 @@ export interface components {
             origin?: string;
             /**
              * Format: int64
-             * @description stands for so many signals or cancellations that were only counted
+             * @description stands for so many requests that were only counted
              */
             unlisted?: number;
             /**

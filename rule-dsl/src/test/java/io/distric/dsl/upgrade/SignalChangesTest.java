@@ -7,6 +7,7 @@ import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -44,5 +45,28 @@ final class SignalChangesTest {
     assertEquals(
         action.contains("drop") ? List.of("the option drop") : List.of(),
         NewForms.in(model.rules().getFirst(), model));
+  }
+
+  @Test
+  void shouldListWhatCanSkipAStartWithAnotherInput() {
+    // given
+    String text =
+        """
+        rule a { run order { id: id } }
+        rule b { run order { id: id }  run quiet { id: id } }
+        workflow order { key input.id with { once: 1h }  steps { task t: a.b } }
+        workflow direct { key input.id with { once: 1h }  steps { task t: a.b } }
+        workflow quiet { key input.id with { once: 1h, other_input: "skip" }  steps { task t: a.b } }
+        workflow plain { steps { task t: a.b } }
+        """;
+    Model model = new SourceReader().read(new SourceText("a.distric", text)).model();
+
+    // when
+    List<BehaviourChange> changes = SignalChanges.in(model);
+
+    // then
+    assertEquals(
+        List.of("RULE a", "RULE b", "WORKFLOW direct"),
+        changes.stream().map(it -> it.kind() + " " + it.id()).toList());
   }
 }

@@ -48,14 +48,14 @@ import java.util.regex.Pattern;
  * @param keptSignalBytesMax maximum memory for the signals of a partition that wait for their
  *     workflow instance. One client can use half of it; further messages get status 429. Partitions
  *     share a percentage
- * @param straySignalBytesMax maximum memory for the signals and cancellations among the dead
- *     letters of a partition. One rule can use half of it; further ones are only counted, and no
- *     message is refused. Partitions share a percentage
- * @param straySignalRetention time after which a signal or cancellation that has found no instance
- *     leaves the dead letters; 0s: no time limit
- * @param deadInputBytesMax maximum memory for the invalid input and the skipped starts among the
- *     dead letters of a partition. At the limit, further ones are not confirmed: clients have to
- *     repeat them, and brokers wait. Partitions share a percentage
+ * @param straySignalBytesMax maximum memory for the signals, cancellations and skipped starts among
+ *     the dead letters of a partition. One rule can use half of it; further ones are only counted,
+ *     and no message is refused. Partitions share a percentage
+ * @param straySignalRetention time after which a skipped start, or a signal or cancellation that
+ *     has found no instance, leaves the dead letters; 0s: no time limit
+ * @param deadInputBytesMax maximum memory for the invalid input among the dead letters of a
+ *     partition. At the limit, further input is not confirmed: webhooks have to repeat it, and
+ *     brokers wait. Partitions share a percentage
  * @param leaseDuration time without a heartbeat after which a worker is considered lost and its
  *     tasks are assigned again; at least twice {@code execute.heartbeat}
  * @param placement how tasks are distributed among workers: {@code least-loaded}, {@code

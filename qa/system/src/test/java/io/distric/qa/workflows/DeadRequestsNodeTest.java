@@ -144,8 +144,8 @@ final class DeadRequestsNodeTest {
     assertEquals(503, full.statusCode(), full::body);
     LocalCluster.await(
         "doctor names the rule",
-        () -> run("doctor").contains("3 unused signals or cancellations of rule 'paid'"));
-    assertHas(run("doctor"), "fill coordinate.deadInputBytesMax");
+        () -> run("doctor").contains("3 unused signals, cancellations or starts of rule 'paid'"));
+    assertHas(run("doctor"), "fills coordinate.deadInputBytesMax");
     run("dead-letter discard --kind requests --all");
     assertEquals(202, hook("b").statusCode());
   }

@@ -93,23 +93,40 @@ final class DeadRequestsTest {
   }
 
   @Test
-  void shouldConfirmNoStartOrInputThatTheListCannotKeep() {
+  void shouldConfirmNoInputThatTheListCannotKeep() {
     // given
     run(new RequestLimits(1 << 20, 1, 0).toCommand());
     rig.send("{'id':'a','n':80}");
     run(input("r1"));
 
     // when
-    List<Outcome> refused = List.of(run(input("r2")), run(rig.message("{'id':'a','n':90}")));
+    Outcome refused = run(input("r2"));
 
     // then: a repetition and other work still pass
-    for (Outcome outcome : refused) {
-      assertRefused(Outcome.Reason.OVERLOADED, "coordinate.deadInputBytesMax", outcome);
-    }
+    assertRefused(Outcome.Reason.OVERLOADED, "coordinate.deadInputBytesMax", refused);
     assertEquals(Outcome.Done.DONE, run(input("r1")));
     assertEquals("started", StartRig.effects(rig.send("{'id':'b','n':1}")));
     run(new Command.DiscardDeadLetter(all().getFirst().id()));
     assertEquals(Outcome.Done.DONE, run(input("r2")));
+    assertEquals("input DC-1001", shown());
+  }
+
+  @Test
+  void shouldCountSkippedStartsAtTheirLimitAndRefuseNothing() {
+    // given
+    run(new RequestLimits(1000, 1, MINUTE).toCommand());
+
+    // when
+    for (int n = 0; n < 5; n++) {
+      assertInstanceOf(Outcome.Accepted.class, run(rig.message("{'id':'a','n':" + n + "}")));
+    }
+
+    // then: input still has its room, and the starts expire
+    assertEquals(Outcome.Done.DONE, run(input("r1")));
+    assertEquals("start input_differs, start unlisted, input DC-1001", shown());
+    var counted = assertInstanceOf(RequestContent.Unlisted.class, all().get(1).content());
+    assertEquals("placed 3", counted.senders().ruleId() + " " + counted.count());
+    rig.world.advance(MINUTE);
     assertEquals("input DC-1001", shown());
   }
 

@@ -45,7 +45,7 @@ final class DeadRequestFindings {
   private static List<Finding> unlisted(List<Report> reports) {
     Report first = reports.getFirst();
     String advice =
-        "give the rule 'drop: true' if they may be lost, or raise %s; then run %s"
+        "give the rule 'drop: true' or the key 'other_input' if they may be lost, or raise %s; then run %s"
             .formatted(
                 first.toRaise("coordinate.straySignalBytesMax"),
                 first.command("dead-letter discard --kind requests --error-code unlisted"));
@@ -59,7 +59,7 @@ final class DeadRequestFindings {
 
   private static String lost(Map<String, String> labels, long count) {
     String rule = labels.getOrDefault("rule", "");
-    return "%d unused signals or cancellations %s for workflow '%s' were only counted, because the dead letters had no room"
+    return "%d unused signals, cancellations or starts %s for workflow '%s' were only counted, because the dead letters had no room"
         .formatted(
             count,
             rule.isEmpty() ? "of clients" : "of rule '" + rule + "'",
@@ -76,10 +76,10 @@ final class DeadRequestFindings {
             .orElse(0);
     String what =
         use >= 1
-            ? "invalid input and skipped starts fill coordinate.deadInputBytesMax; further ones are"
-                + " not confirmed, and their brokers wait"
-            : "invalid input and skipped starts take at least 80 % of coordinate.deadInputBytesMax;"
-                + " at 100 % their brokers wait";
+            ? "invalid input fills coordinate.deadInputBytesMax; further input is not confirmed,"
+                  + " and its brokers and webhooks wait"
+            : "invalid input takes at least 80 % of coordinate.deadInputBytesMax; at 100 % its"
+                + " brokers and webhooks wait";
     String advice = advice(first) + "; or raise " + first.toRaise("coordinate.deadInputBytesMax");
     return use < USE_WARNING ? List.of() : List.of(new Finding(use >= 1, what, advice));
   }

@@ -229,7 +229,7 @@ public final class DetachedStarts {
       }
       Event.Failure failure = owner.failure(node.id(), onRunning);
       if (failure == null && owner.inputDiffers() && outer.decision().listsOtherInput(header)) {
-        failure = owner.list(outer.decision(), state);
+        owner.list(outer.decision(), state);
       }
       if (failure != null) {
         Flow.failed(outer, node.ordinal(), failure);

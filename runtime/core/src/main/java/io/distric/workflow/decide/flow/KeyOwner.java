@@ -77,16 +77,10 @@ record KeyOwner(
         : state.openOrFailedWithKey(started.plan.workflow, key);
   }
 
-  /** Adds a start with another input to the dead letters. Without room, returns a failure. */
-  Event.@Nullable Failure list(Decision decision, EngineState state) {
+  /** Adds a start with another input to the dead letters. */
+  void list(Decision decision, EngineState state) {
     SkippedStart start = SkippedStart.of(started, UUID.fromString(Objects.requireNonNull(id)));
-    String noRoom = state.deadRequests.noRoom(start);
-    if (noRoom != null) {
-      String why = "instance " + id + " has used the business key with another input, and ";
-      return new Event.Failure(OtherInputs.CODE, why + noRoom);
-    }
     decision.change(state.deadRequests, DeadRequests.Added.of(start));
-    return null;
   }
 
   /** Returns why a step fails, or null. */

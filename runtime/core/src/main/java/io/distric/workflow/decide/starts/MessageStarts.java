@@ -155,17 +155,6 @@ public final class MessageStarts {
         PendingAuditEntry.add(state.values, decision, header, verdict);
       }
     }
-    return hasRoomForListed();
-  }
-
-  private boolean hasRoomForListed() {
-    for (SkippedStart start : listed) {
-      String noRoom = state.deadRequests.noRoom(start);
-      if (noRoom != null) {
-        decision.reject(Outcome.Reason.OVERLOADED, noRoom);
-        return false;
-      }
-    }
     return true;
   }
 

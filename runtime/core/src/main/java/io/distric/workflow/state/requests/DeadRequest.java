@@ -33,11 +33,6 @@ public record DeadRequest(UUID id, String code, String reason, RequestContent co
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
-
-    /** Returns whether the limit of stray signals applies, at which nothing is refused. */
-    public boolean isSignal() {
-      return this == SIGNAL || this == CANCELLATION;
-    }
   }
 
   static DeadRequest of(UUID id, String code, String reason, RequestContent content) {

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * The {@link DeadRequest}s of a partition. Confined to the apply thread, except for methods marked
  * "any thread".
  *
- * <p>Signals and cancellations never refuse a message: at their limit, they are only counted. The
- * limit of starts and input is checked before they are confirmed, see {@link #noRoom}.
+ * <p>Signals, cancellations and starts never refuse a message: at their limit, they are only
+ * counted. The limit of input is checked before it is confirmed, see {@link #noRoom}.
  */
 public final class DeadRequests implements StatePart<DeadRequests.Change> {
 
@@ -66,7 +66,7 @@ public final class DeadRequests implements StatePart<DeadRequests.Change> {
 
   /** Requests that expire at the same age. */
   public enum Life {
-    /** A signal or a cancellation that has found no instance, or a number of signals. */
+    /** A signal or a cancellation that has found no instance, a start, or a number of these. */
     STRAY,
     INPUT,
     OTHER
@@ -124,12 +124,14 @@ public final class DeadRequests implements StatePart<DeadRequests.Change> {
 
   /** Returns the memory that counts for {@link RequestLimits#signalBytes}. Any thread. */
   public long signalBytes() {
-    return bytes.getOrDefault(Kind.SIGNAL, 0L) + bytes.getOrDefault(Kind.CANCELLATION, 0L);
+    return bytes.getOrDefault(Kind.SIGNAL, 0L)
+        + bytes.getOrDefault(Kind.CANCELLATION, 0L)
+        + bytes.getOrDefault(Kind.START, 0L);
   }
 
   /** Returns the memory that counts for {@link RequestLimits#otherBytes}. Any thread. */
   public long otherBytes() {
-    return bytes.getOrDefault(Kind.START, 0L) + bytes.getOrDefault(Kind.INPUT, 0L);
+    return bytes.getOrDefault(Kind.INPUT, 0L);
   }
 
   /** Returns the ids of the requests with an age limit, the oldest first. */
@@ -138,8 +140,8 @@ public final class DeadRequests implements StatePart<DeadRequests.Change> {
   }
 
   /**
-   * Returns why a start or an input cannot be added, or null. One command can exceed the limit, so
-   * that nothing is too large for an empty list.
+   * Returns why an input cannot be added, or null. One command can exceed the limit, so that
+   * nothing is too large for an empty list.
    */
   public @Nullable String noRoom(RequestContent content) {
     RequestLimits limits = moment.get().limits;
@@ -172,8 +174,9 @@ public final class DeadRequests implements StatePart<DeadRequests.Change> {
     added = at.index == lastIndex ? added + 1 : 0;
     lastIndex = at.index;
     UUID id = DeadRequest.idOf(at.now, at.partition, at.index, added);
-    if (request.content instanceof LostSignal signal && isFull(signal.senders(), at.limits)) {
-      countOnly(id, signal.senders());
+    Senders share = request.content.share();
+    if (share != null && isFull(share, at.limits)) {
+      countOnly(id, share);
     } else {
       put(DeadRequest.of(id, request.code, request.reason, request.content));
     }
@@ -191,7 +194,9 @@ public final class DeadRequests implements StatePart<DeadRequests.Change> {
     UUID id = before == null ? newId : before.id();
     String reason =
         "the list was full, so these were only counted; raise coordinate.straySignalBytesMax, or"
-            + " give the rule 'drop: true' if they may be lost";
+            + (senders.kind() == Kind.START
+                ? " give the key 'other_input'"
+                : " give the rule 'drop: true' if they may be lost");
     put(DeadRequest.of(id, UNLISTED, reason, new Unlisted(senders, count + 1)));
   }
 
@@ -230,19 +235,17 @@ public final class DeadRequests implements StatePart<DeadRequests.Change> {
   private void count(DeadRequest request, long sign) {
     counts.merge(request.kind(), sign, Long::sum);
     bytes.merge(request.kind(), sign * request.bytes(), Long::sum);
-    if (request.content() instanceof LostSignal signal) {
+    Senders share = request.content().share();
+    if (share != null) {
       bytesBySenders.merge(
-          signal.senders(),
-          sign * request.bytes(),
-          (old, more) -> old == -more ? null : old + more);
+          share, sign * request.bytes(), (old, more) -> old == -more ? null : old + more);
     }
   }
 
   private static Life lifeOf(RequestContent content) {
     return switch (content) {
       case LostSignal signal -> signal.instance() == null ? Life.STRAY : Life.OTHER;
-      case Unlisted _ -> Life.STRAY;
-      case SkippedStart _ -> Life.OTHER;
+      case Unlisted _, SkippedStart _ -> Life.STRAY;
       case Invalid _ -> Life.INPUT;
     };
   }

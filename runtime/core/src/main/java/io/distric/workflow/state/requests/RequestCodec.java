@@ -13,6 +13,7 @@ import io.distric.workflow.state.requests.RequestContent.LostSignal;
 import io.distric.workflow.state.requests.RequestContent.Senders;
 import io.distric.workflow.state.requests.RequestContent.SkippedStart;
 import io.distric.workflow.state.requests.RequestContent.Unlisted;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,9 @@ final class RequestCodec {
   private static final int UNLISTED = 2;
   private static final int START = 3;
   private static final int INPUT = 4;
+
+  /** The positions are stored. */
+  private static final List<Kind> COUNTED = List.of(Kind.SIGNAL, Kind.CANCELLATION, Kind.START);
 
   private RequestCodec() {}
 
@@ -37,7 +41,7 @@ final class RequestCodec {
       }
       case Unlisted(Senders senders, long count) -> {
         out.u8(UNLISTED);
-        out.flag(senders.kind() == Kind.CANCELLATION);
+        out.varint(COUNTED.indexOf(senders.kind()));
         out.text(senders.workflow());
         out.text(senders.ruleId());
         out.flag(senders.areStray());
@@ -78,7 +82,7 @@ final class RequestCodec {
       case SIGNAL ->
           new LostSignal(RoutedSignal.readFrom(in), Reach.readFrom(in), instance(in), in.flag());
       case UNLISTED -> {
-        Kind kind = in.flag() ? Kind.CANCELLATION : Kind.SIGNAL;
+        Kind kind = COUNTED.get(in.varintIn(0, COUNTED.size() - 1));
         yield new Unlisted(new Senders(kind, in.text(), in.text(), in.flag()), in.varint());
       }
       case START ->

@@ -32,6 +32,16 @@ public sealed interface RequestContent {
     };
   }
 
+  /** Returns the requests that share a part of the limit with this one; null if it has no part. */
+  default @Nullable Senders share() {
+    Address to = address();
+    return switch (this) {
+      case LostSignal _ -> new Senders(kind(), to.workflow, to.ruleId, to.instance == null);
+      case SkippedStart _ -> new Senders(kind(), to.workflow, to.ruleId, false);
+      case Invalid _, Unlisted _ -> null;
+    };
+  }
+
   /** Returns a text that is equal for repetitions; null if they cannot be recognized here. */
   default @Nullable String fingerprint() {
     return null;
@@ -75,21 +85,16 @@ public sealed interface RequestContent {
           routed.key(),
           instance);
     }
-
-    /** Returns the signals that share a part of the limit with this one. */
-    public Senders senders() {
-      return new Senders(kind(), routed.workflow(), routed.ruleId(), instance == null);
-    }
   }
 
   /**
-   * The signals or cancellations of one rule for one workflow.
+   * The signals, cancellations or starts of one rule for one workflow.
    *
    * @param areStray whether they have found no instance
    */
   record Senders(Kind kind, String workflow, String ruleId, boolean areStray) {}
 
-  /** Stands for signals or cancellations that were only counted, because the list was full. */
+  /** Stands for requests that were only counted, because the list was full. */
   record Unlisted(Senders senders, long count) implements RequestContent {
 
     @Override

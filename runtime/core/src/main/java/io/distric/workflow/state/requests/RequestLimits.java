@@ -9,9 +9,9 @@ import java.util.Map;
  * The limits of the {@link DeadRequests} of a partition. The leader stores them among the values of
  * the partition, so that all replicas decide by the same numbers.
  *
- * @param signalBytes memory for signals and cancellations
- * @param otherBytes memory for starts and input
- * @param strayMillis age at which a signal or cancellation without an instance expires
+ * @param signalBytes memory for signals, cancellations and starts
+ * @param otherBytes memory for input
+ * @param strayMillis age at which a start, or a signal or cancellation without an instance, expires
  */
 public record RequestLimits(long signalBytes, long otherBytes, long strayMillis) {
 
