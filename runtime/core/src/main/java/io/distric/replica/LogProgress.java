@@ -20,6 +20,14 @@ public record LogProgress(long term, long index, Map<String, Long> confirmed) {
     return confirmed.getOrDefault(member, -1L);
   }
 
+  /**
+   * Whether a member has confirmed more than a log with this last entry has. An entry of a later
+   * term follows an accepted loss, or belongs to another history.
+   */
+  public boolean hasSeenFurther(String member, long lastTerm, long lastIndex) {
+    return lastTerm <= term && lastIndex < confirmedBy(member);
+  }
+
   /** Whether a log with this last entry lacks entries that the member knows as committed. */
   public boolean isAheadOf(long lastTerm, long lastIndex) {
     return term > lastTerm || (term == lastTerm && index > lastIndex);

@@ -100,10 +100,15 @@ public final class ScriptedLeader implements AutoCloseable {
 
   /** Sends a heartbeat that commits the entries of term 1 up to an index. */
   public void commit(long index) throws Exception {
+    commit(index, index);
+  }
+
+  /** Does the same for a leader whose own commit index is {@code reached}. */
+  public void commit(long index, long reached) throws Exception {
     CommitInfoProto.Builder info =
         CommitInfoProto.newBuilder()
             .setServer(RaftPeerProto.newBuilder().setId(header.getRequestorId()))
-            .setCommitIndex(index);
+            .setCommitIndex(reached);
     sendAfter(index, request(1).setLeaderCommit(index).addCommitInfos(info));
   }
 

@@ -181,6 +181,13 @@ public record TermHistory(List<Term> terms, long end) {
     return new TermHistory(all, Long.MAX_VALUE);
   }
 
+  /** Whether the further entries of a term leave the result of {@link #leading} as it is. */
+  public boolean isSettledIn(long term) {
+    return !terms.isEmpty()
+        && terms.getLast().number == term
+        && terms.getLast().stamp != NO_COMMAND_YET;
+  }
+
   /** Reads the result of {@link #write}. Zeros are the empty history. */
   public static TermHistory read(DataInput in) throws IOException {
     List<Term> terms = new ArrayList<>();

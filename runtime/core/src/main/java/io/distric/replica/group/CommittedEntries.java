@@ -98,7 +98,7 @@ final class CommittedEntries {
     return entry == null || entry.compareTo(snapshot) < 0 ? snapshot : entry;
   }
 
-  private static TermIndex snapshot(RaftServer.Division log) {
+  static TermIndex snapshot(RaftServer.Division log) {
     SnapshotInfo snapshot = log.getStateMachine().getLatestSnapshot();
     return snapshot == null ? LogMark.START : snapshot.getTermIndex();
   }

@@ -20,12 +20,13 @@ import io.distric.replica.damage.TermHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -57,7 +58,6 @@ public final class LogKeeper {
 
   private final RatisGroup group;
   private final LogRepair.Repaired log;
-  private final Peers peers;
   private final Witnesses witnesses;
   private final SegmentWatch segments;
   private final CommittedEntries entries = new CommittedEntries();
@@ -79,7 +79,6 @@ public final class LogKeeper {
 
   /** Call it before the log opens. */
   public LogKeeper(RatisGroup group, LogRepair.Repaired log, Peers peers) {
-    this.peers = peers;
     this.group = group;
     this.log = log;
     witnesses = new Witnesses(log, peers);
@@ -122,9 +121,11 @@ public final class LogKeeper {
         Math.min(stored.getLastCommittedIndex(), group.machine().data().lastOnDisk(stored));
     TermIndex found = applied.getIndex() <= index ? applied : null;
     try {
-      // While the machine is paused, the snapshot from the leader may not be on disk.
+      // While the machine is paused, the snapshot from the leader may not be on disk. Up to this
+      // snapshot, Ratis can keep entries that were never committed.
       if (index > applied.getIndex()
-          && group.machine().getLifeCycleState() == LifeCycle.State.RUNNING) {
+          && group.machine().getLifeCycleState() == LifeCycle.State.RUNNING
+          && index > CommittedEntries.snapshot(division).getIndex()) {
         found = stored.getTermIndex(index);
       }
     } catch (IllegalArgumentException | IllegalStateException closed) {
@@ -206,6 +207,9 @@ public final class LogKeeper {
         && healing == null) {
       entry = LogProtoUtils.toLogEntryProto(members, committed.getTerm(), index);
     }
+    // After a restore of all members, the most complete log must reach each stored index.
+    Map<String, Long> confirmed = new HashMap<>(group.members().confirmed(mark.confirmed()));
+    confirmed.replaceAll((_, seen) -> Math.min(seen, committed.getIndex()));
     return new LogMark(
         group.name(),
         election(division),
@@ -214,7 +218,7 @@ public final class LogKeeper {
         entry,
         healing,
         entries.history(division, mark.history(), committed),
-        group.members().confirmed(mark.confirmed()));
+        confirmed);
   }
 
   private LogMark.Election election(RaftServer.Division division) throws IOException {
@@ -412,14 +416,11 @@ public final class LogKeeper {
   }
 
   /**
-   * Whether this node may vote for a candidate. Raft's own conditions apply in addition.
+   * Begins to heal if a candidate or the report of another member shows an old copy.
    *
-   * @param last the last entry of the candidate
    * @param confirmed how far the candidate has seen this node, see {@link Witnesses#compare}
-   * @param isMostComplete asks all members whether the candidate has the most complete copy
    */
-  public boolean allowsVote(
-      String candidate, TermIndex last, TermIndex confirmed, BooleanSupplier isMostComplete) {
+  void hear(TermIndex confirmed) {
     RaftServer.Division division = group.division();
     if (division != null) {
       witnesses
@@ -427,16 +428,17 @@ public final class LogKeeper {
           .or(() -> witnesses.ask(division))
           .ifPresent(loss -> heal(division, loss));
     }
-    LogProgress own = progress();
-    boolean isOldCopy =
-        last.getTerm() <= own.term() && last.getIndex() < own.confirmedBy(candidate);
-    Healing loss = healing;
-    return !isHalted
-        && !isOldCopy
-        && peers.allowVote(group.name(), last.getTerm(), last.getIndex())
-        && (loss == null
-            || loss.trusts(candidate, last)
-            || (loss.isOldCopy() && isMostComplete.getAsBoolean()));
+  }
+
+  /** The last entry with which the log has opened, as long as it can turn out as an old copy. */
+  Optional<TermIndex> unchangedEnd() {
+    return Optional.ofNullable(group.division())
+        .filter(witnesses::mayBeOldCopy)
+        .map(_ -> log.last());
+  }
+
+  boolean isHalted() {
+    return isHalted;
   }
 
   /**

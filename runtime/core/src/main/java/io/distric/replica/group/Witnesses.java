@@ -44,7 +44,7 @@ record Witnesses(LogRepair.Repaired opened, Peers peers) {
   }
 
   /** A log that has grown since it opened has met a leader without an objection. */
-  private boolean mayBeOldCopy(RaftServer.Division log) {
+  boolean mayBeOldCopy(RaftServer.Division log) {
     RaftLog entries = log.getRaftLog();
     long last = opened.last().getIndex();
     try {

@@ -105,7 +105,7 @@ public final class LogServer {
             .setOption(RaftStorage.StartupOption.RECOVER)
             .setStateMachineRegistry(this::machine)
             .build();
-    CheckedReplies.addTo(server, local.clusterId(), addresses, new RequestNotes(guard::log));
+    CheckedReplies.addTo(server, local.clusterId(), addresses, new RequestNotes(guard));
     connections =
         new MemberConnections(server, backlogs, addresses, RatisSettings.pingTimeout(config));
   }

@@ -8,10 +8,15 @@ import io.distric.replica.damage.LogCopy;
 import io.distric.replica.damage.TermHistory;
 import io.distric.replica.group.LogKeeper;
 import io.distric.replica.group.RatisGroup;
+import io.distric.replica.group.Testimony;
+import io.distric.replica.group.Votes;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -28,40 +33,60 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A gRPC filter for the requests of other members. It refuses them while the logs open or close,
- * because Ratis would log an error for each. It refuses the requests that the {@link LogKeeper} or
- * an address do not allow, and passes all replies through {@link DurableReplies}. When a call with
- * a snapshot ends, it deletes the files that were not installed. Thread-safe.
+ * because Ratis would log an error for each. It refuses the requests that the {@link LogKeeper},
+ * the {@link Votes} or an address do not allow, and passes all replies through {@link
+ * DurableReplies}. When a call with a snapshot ends, it deletes the files that were not installed.
+ * Thread-safe.
  */
 public final class PeerGuard implements ServerInterceptor {
 
   private static final String NOT_OPEN = "the replicated log is not open on this node";
+  private static final long OPENING_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-  private final Map<RaftGroupId, LogKeeper> groups = new ConcurrentHashMap<>();
+  private final Map<RaftGroupId, Served> groups = new ConcurrentHashMap<>();
   private final AddressBook addresses;
   private volatile boolean closed;
+
+  /** An open log, and the votes of its folder. */
+  record Served(LogKeeper keeper, Votes votes) {}
 
   PeerGuard(AddressBook addresses) {
     this.addresses = addresses;
   }
 
   /** Accepts requests for a log. */
-  public void serve(RaftGroupId id, LogKeeper keeper) {
-    groups.put(id, keeper);
+  public void serve(RaftGroupId id, LogKeeper keeper, Votes votes) {
+    groups.put(id, new Served(keeper, votes));
   }
 
   /** Ends what {@link #serve} began. */
   public void refuse(RaftGroupId id, RatisGroup group) {
-    groups.computeIfPresent(id, (_, served) -> served.group().equals(group) ? null : served);
+    groups.computeIfPresent(id, (_, served) -> served.keeper.group().equals(group) ? null : served);
   }
 
   /** The logs that accept requests, of all sets. */
   public Map<RaftGroupId, LogKeeper> logs() {
-    return Map.copyOf(groups);
+    Map<RaftGroupId, LogKeeper> logs = new HashMap<>();
+    groups.forEach((id, served) -> logs.put(id, served.keeper));
+    return logs;
   }
 
   /** The log to which a request belongs; null if it is not open. */
-  @Nullable LogKeeper log(RaftRpcRequestProto header) {
+  @Nullable Served log(RaftRpcRequestProto header) {
     return closed ? null : groups.get(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
+  }
+
+  /** Does the same, but waits a moment: a log can begin an election while the others open. */
+  @Nullable Served awaitLog(RaftRpcRequestProto header) {
+    long deadline = System.nanoTime() + OPENING_NANOS_MAX;
+    while (log(header) == null
+        && !closed
+        && !Thread.currentThread().isInterrupted()
+        && System.nanoTime() - deadline < 0) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    return log(header);
   }
 
   /** Refuses all further requests, because the server closes. */
@@ -86,10 +111,10 @@ public final class PeerGuard implements ServerInterceptor {
       @Override
       public void onMessage(Q request) {
         RaftRpcRequestProto header = header(request);
-        LogKeeper served = header == null ? null : log(header);
+        Served served = header == null ? null : log(header);
         history = RequestNotes.history(request).orElse(history);
         if (request instanceof AppendEntriesRequestProto append
-            && (served == null ? !closed : !served.admits(append, history))) {
+            && (served == null ? !closed : !served.keeper.admits(append, history))) {
           // With an error, each attempt of the leader would leave a stream open on the connection
           // that all logs share. Without a reply, it repeats the request on the same streams.
           call.request(1);
@@ -102,7 +127,7 @@ public final class PeerGuard implements ServerInterceptor {
         if (served != null && request instanceof InstallSnapshotRequestProto snapshot) {
           // The leader opens a call for each transfer.
           String transfer = snapshot.getSnapshotChunk().getRequestId();
-          cleanUp = () -> SnapshotLeftovers.deleteTransfer(served.group(), transfer);
+          cleanUp = () -> SnapshotLeftovers.deleteTransfer(served.keeper.group(), transfer);
         }
         super.onMessage(request);
       }
@@ -133,15 +158,16 @@ public final class PeerGuard implements ServerInterceptor {
       Object request,
       Metadata headers,
       TermHistory history,
-      @Nullable LogKeeper served,
+      @Nullable Served served,
       DurableReplies<?, ?> replies) {
     if (served == null
         || (request instanceof InstallSnapshotRequestProto snapshot
-            && !served.admits(snapshot, history))) {
+            && !served.keeper.admits(snapshot, history))) {
       replies.refuse(NOT_OPEN);
       return false;
     }
-    RatisGroup group = served.group();
+    LogKeeper log = served.keeper;
+    RatisGroup group = log.group();
     if (request instanceof RequestVoteRequestProto vote) {
       TermIndex last = TermIndex.valueOf(vote.getCandidateLastEntry());
       String candidate = vote.getServerRequest().getRequestorId().toStringUtf8();
@@ -149,8 +175,9 @@ public final class PeerGuard implements ServerInterceptor {
         replies.refuse("this node has not adopted the address of the candidate");
         return false;
       }
-      TermIndex confirmed = RequestNotes.confirmed(vote);
-      if (!served.allowsVote(candidate, last, confirmed, () -> isMostComplete(served, candidate))) {
+      Testimony testimony = RequestNotes.testimony(vote);
+      if (!served.votes.allow(
+          log, candidate, last, testimony, () -> isMostComplete(log, candidate))) {
         replies.refuse("the candidate or this node lacks committed entries");
         return false;
       }

@@ -1,20 +1,18 @@
 package io.distric.replica.server;
 
-import io.distric.replica.LogProgress;
-import io.distric.replica.damage.LogMark;
 import io.distric.replica.damage.TermHistory;
-import io.distric.replica.group.LogKeeper;
+import io.distric.replica.group.Testimony;
+import java.io.DataInput;
 import java.io.DataInputStream;
+import java.io.DataOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.common.io.ByteArrayDataOutput;
 import org.apache.ratis.thirdparty.com.google.common.io.ByteStreams;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -26,22 +24,23 @@ import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.ClientInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.jspecify.annotations.Nullable;
+import org.apache.ratis.util.function.CheckedConsumer;
+import org.apache.ratis.util.function.CheckedFunction;
 
 /**
  * Adds facts to the requests of Ratis, so that the receiver has them before it acts. A leader sends
  * its {@link TermHistory} with the first request of a call, and after each change. A candidate
- * sends the last entry that it has seen the voter confirm. The fields are unknown to Ratis, so
- * older releases ignore them. Thread-safe.
+ * sends its {@link Testimony}. The fields are unknown to Ratis, so older releases ignore them.
+ * Thread-safe.
  */
 final class RequestNotes implements ClientInterceptor {
   private static final int HISTORY = 900;
-  private static final int CONFIRMED = 901;
+  private static final int TESTIMONY = 901;
 
-  private final Function<RaftRpcRequestProto, @Nullable LogKeeper> logs;
+  private final PeerGuard guard;
 
-  RequestNotes(Function<RaftRpcRequestProto, @Nullable LogKeeper> logs) {
-    this.logs = logs;
+  RequestNotes(PeerGuard guard) {
+    this.guard = guard;
   }
 
   @Override
@@ -60,71 +59,66 @@ final class RequestNotes implements ClientInterceptor {
                       withHistory(it, it.getServerRequest(), it.getLeaderTerm());
                   case InstallSnapshotRequestProto it ->
                       withHistory(it, it.getServerRequest(), it.getLeaderTerm());
-                  case RequestVoteRequestProto it -> withConfirmed(it);
+                  case RequestVoteRequestProto it ->
+                      with(it, TESTIMONY, testimonyFor(it.getServerRequest())::write);
                   default -> request;
                 });
       }
 
       private Message withHistory(Message request, RaftRpcRequestProto header, long term) {
-        LogKeeper log = logs.apply(header);
-        TermHistory history = log == null ? sent : log.historyAsLeader(term).orElse(sent);
+        PeerGuard.Served log = sent.isSettledIn(term) ? null : guard.log(header);
+        TermHistory history = log == null ? sent : log.keeper().historyAsLeader(term).orElse(sent);
         if (history.equals(sent)) {
           return request;
         }
         sent = history;
-        return with(request, history);
+        return with(request, HISTORY, history::write);
       }
     };
   }
 
-  private static Message with(Message request, TermHistory history) {
+  private Testimony testimonyFor(RaftRpcRequestProto header) {
+    PeerGuard.Served log = guard.awaitLog(header);
+    return log == null
+        ? Testimony.UNKNOWN
+        : log.votes().testimonyFor(header.getReplyId().toStringUtf8());
+  }
+
+  private static Message with(
+      Message request, int number, CheckedConsumer<DataOutput, IOException> note) {
     ByteArrayDataOutput bytes = ByteStreams.newDataOutput();
     try {
-      history.write(bytes);
+      note.accept(bytes);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
-    var field = UnknownFieldSet.Field.newBuilder();
-    return with(
-        request, HISTORY, field.addLengthDelimited(ByteString.copyFrom(bytes.toByteArray())));
-  }
-
-  private Message withConfirmed(RequestVoteRequestProto request) {
-    LogKeeper log = logs.apply(request.getServerRequest());
-    if (log == null) {
-      return request;
-    }
-    LogProgress own = log.progress();
-    long index = own.confirmedBy(request.getServerRequest().getReplyId().toStringUtf8());
-    var field = UnknownFieldSet.Field.newBuilder().addFixed64(own.term()).addFixed64(index);
-    return with(request, CONFIRMED, field);
-  }
-
-  private static Message with(Message request, int number, UnknownFieldSet.Field.Builder field) {
+    var field =
+        UnknownFieldSet.Field.newBuilder()
+            .addLengthDelimited(ByteString.copyFrom(bytes.toByteArray()));
     UnknownFieldSet fields = UnknownFieldSet.newBuilder().addField(number, field.build()).build();
     return request.toBuilder().setUnknownFields(fields).build();
   }
 
   /** Returns the history of the leader, if a request has it. */
   static Optional<TermHistory> history(Object request) {
-    List<ByteString> found =
-        request instanceof Message message
-            ? message.getUnknownFields().getField(HISTORY).getLengthDelimitedList()
-            : List.of();
+    return request instanceof Message message
+        ? read(message, HISTORY, TermHistory::read)
+        : Optional.empty();
+  }
+
+  static Testimony testimony(RequestVoteRequestProto request) {
+    return read(request, TESTIMONY, Testimony::read).orElse(Testimony.NONE);
+  }
+
+  private static <T> Optional<T> read(
+      Message request, int number, CheckedFunction<DataInput, T, IOException> reader) {
+    List<ByteString> found = request.getUnknownFields().getField(number).getLengthDelimitedList();
     try {
       return found.isEmpty()
           ? Optional.empty()
-          : Optional.of(TermHistory.read(new DataInputStream(found.getFirst().newInput())));
+          : Optional.of(reader.apply(new DataInputStream(found.getFirst().newInput())));
     } catch (IOException broken) {
-      throw new UncheckedIOException("the history in a request of the leader is cut", broken);
+      throw new UncheckedIOException("field " + number + " of a member's request is cut", broken);
     }
-  }
-
-  /**
-   * Returns the term of the candidate's last commit, with the index that the voter has confirmed.
-   */
-  static TermIndex confirmed(RequestVoteRequestProto request) {
-    List<Long> found = request.getUnknownFields().getField(CONFIRMED).getFixed64List();
-    return found.size() < 2 ? LogMark.START : TermIndex.valueOf(found.get(0), found.get(1));
   }
 }

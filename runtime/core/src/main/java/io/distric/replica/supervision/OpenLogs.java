@@ -23,6 +23,7 @@ import io.distric.replica.folder.GroupFolders;
 import io.distric.replica.group.LogKeeper;
 import io.distric.replica.group.RatisGroup;
 import io.distric.replica.group.ReplicatedMachine;
+import io.distric.replica.group.Votes;
 import io.distric.replica.server.LogServer;
 import java.io.Closeable;
 import java.io.IOException;
@@ -150,7 +151,8 @@ final class OpenLogs {
    * Call it when the list of the stored logs has them.
    */
   void serve() {
-    keepers.forEach((id, keeper) -> shared.guard().serve(id, keeper));
+    Votes votes = new Votes(keepers.values(), peers);
+    keepers.forEach((id, keeper) -> shared.guard().serve(id, keeper, votes));
     keepers.values().forEach(LogKeeper::start);
     if (marking == null) {
       marking = new Jobs().startTemporary("replica-marks", RunsOn.PLATFORM_THREAD, this::mark);

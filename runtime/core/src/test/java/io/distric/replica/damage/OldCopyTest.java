@@ -8,6 +8,7 @@ import io.distric.replica.GroupSpec;
 import io.distric.replica.LedgerMachine;
 import io.distric.replica.LocalMember;
 import io.distric.replica.Member;
+import io.distric.replica.ReplicaGroup;
 import io.distric.replica.TestReplicas;
 import io.distric.replica.Waiting;
 import io.distric.replica.files.LogSegment;
@@ -37,12 +38,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OldCopyTest {
   private static final int MEMBERS = 3;
   private static final int ENTRIES = 10;
+  private static final String SECOND = "second";
 
   @TempDir private Path dir;
 
   private final int[] ports = TestReplicas.freePorts(MEMBERS);
   private final Replicas[] replicas = new Replicas[MEMBERS];
   private final LedgerMachine[] machines = new LedgerMachine[MEMBERS];
+  private boolean hasSecondLog;
 
   @BeforeEach
   void startAll() throws IOException {
@@ -110,9 +113,35 @@ class OldCopyTest {
 
     // then
     awaitHealing(2);
-    assertNoLeader(1, 2);
+    assertNoLeader("ledger", 1, 2);
     start(0);
     assertHave(3 * ENTRIES, 0, 1, 2);
+  }
+
+  @Test
+  void shouldElectNoLeaderInAnyLogOfAnOldCopy() throws Exception {
+    // given: n1 has seen n2 after its copy only in the first log
+    addSecondLog();
+    var copy = copyOf(2);
+    submit("seen", 0, 1, 2);
+    awaitConfirmations(1);
+    stop(1);
+    replicas[0].group(SECOND).submit(new byte[] {'x'}).join();
+    long committed = replicas[0].group(SECOND).status().applied();
+    stop(2, 0);
+    LogFiles.putBack(dir.resolve("n2"), copy);
+
+    // when
+    start(1, 2);
+
+    // then
+    awaitHealing(2);
+    assertNoLeader(SECOND, 1, 2);
+    start(0);
+    assertHave(2 * ENTRIES, 0, 1, 2);
+    for (Replicas member : replicas) {
+      Waiting.until("the entry", () -> member.group(SECOND).status().applied() > committed);
+    }
   }
 
   @Tag("all")
@@ -204,6 +233,24 @@ class OldCopyTest {
     LogFiles.putBack(dir.resolve("n2"), copy);
   }
 
+  /** n0 leads it, and all have its entries. */
+  private void addSecondLog() throws IOException, InterruptedException {
+    hasSecondLog = true;
+    for (Replicas member : replicas) {
+      member.add(new GroupSpec(SECOND, new LedgerMachine()), log(0).members());
+    }
+    Waiting.until(
+        "n0 leads the second log",
+        () -> {
+          Arrays.stream(replicas)
+              .map(member -> member.group(SECOND))
+              .filter(log -> log.status().leads())
+              .forEach(log -> log.transferLeadership("n0").exceptionally(_ -> null).join());
+          ReplicaGroup.Status first = replicas[0].group(SECOND).status();
+          return first.leads() && replicas[2].group(SECOND).status().applied() == first.applied();
+        });
+  }
+
   private Map<Path, ByteBuffer> copyOf(int member) throws IOException {
     stop(member);
     var copy = LogFiles.content(dir.resolve("n" + member));
@@ -248,12 +295,13 @@ class OldCopyTest {
     assertFalse(log(member).votes());
   }
 
-  private void assertNoLeader(int... members) {
+  private void assertNoLeader(String log, int... members) {
     long end = System.nanoTime() + 3 * TestReplicas.ELECTION_TIMEOUT_MAX.toNanos();
     Waiting.until(
         "the end of some election time-outs",
         () -> {
-          Arrays.stream(members).forEach(i -> assertEquals("", log(i).status().leader()));
+          Arrays.stream(members)
+              .forEach(i -> assertEquals("", replicas[i].group(log).status().leader()));
           return System.nanoTime() - end > 0;
         });
   }
@@ -292,11 +340,15 @@ class OldCopyTest {
   private void start(int... members) throws IOException {
     for (int i : members) {
       machines[i] = new LedgerMachine();
+      List<GroupSpec> logs = new ArrayList<>(List.of(new GroupSpec("ledger", machines[i])));
+      if (hasSecondLog) {
+        logs.addFirst(new GroupSpec(SECOND, new LedgerMachine()));
+      }
       replicas[i] =
           Replicas.open(
               TestReplicas.member(ports[i], TestReplicas.ELECTION_TIMEOUT_MAX),
               files(i).member(),
-              List.of(new GroupSpec("ledger", machines[i])),
+              logs,
               TestReplicas.PROPOSAL_TIMEOUT,
               () -> "",
               TestReplicas.NO_RELAY);

@@ -40,6 +40,14 @@ final class TermHistoryTest {
   }
 
   @Test
+  void shouldSettleWithTheFirstCommandOfATerm() {
+    assertTrue(LOG.upTo(TermIndex.valueOf(5, 25)).leading(5).isSettledIn(5));
+    assertFalse(LOG.upTo(TermIndex.valueOf(5, 25)).leading(5).isSettledIn(6));
+    assertFalse(LOG.leading(6).isSettledIn(6));
+    assertFalse(TermHistory.EMPTY.isSettledIn(6));
+  }
+
+  @Test
   void shouldStoreItsNewestTerms() throws IOException {
     // given
     var history =
