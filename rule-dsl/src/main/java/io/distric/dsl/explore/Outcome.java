@@ -10,7 +10,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +38,9 @@ public record Outcome(String workflow, Ending ending, Why why, Map<Label, List<S
 
   /** Characters that separate the parts of the table. */
   private static final Pattern SPECIAL = Pattern.compile("[^\\p{L}\\p{N}_./-]");
+
+  /** A step without a name is called by its condition, which stays readable. */
+  private static final Pattern SPECIAL_IN_REASON = Pattern.compile("[|#\\\\\\p{C}\\p{Zl}\\p{Zp}]");
 
   /** The second cell of a row. */
   public enum Ending {
@@ -128,8 +130,11 @@ public record Outcome(String workflow, Ending ending, Why why, Map<Label, List<S
 
     /** Returns the cell with its separator. */
     private String cell() {
-      String all = names.stream().map(Outcome::escaped).collect(Collectors.joining(", "));
-      String name = all.replaceFirst(", (?=[^,]*$)", " or ");
+      List<String> all = names.stream().map(it -> escaped(it, SPECIAL_IN_REASON)).toList();
+      String name =
+          all.size() < 2
+              ? String.join("", all)
+              : String.join(", ", all.subList(0, all.size() - 1)) + " or " + all.getLast();
       String of = name.isEmpty() ? "" : " of " + name;
       return switch (kind) {
         case "" -> "";
@@ -174,7 +179,11 @@ public record Outcome(String workflow, Ending ending, Why why, Map<Label, List<S
 
   /** Returns a name from the rules as a row spells it. */
   static String escaped(String name) {
-    return SPECIAL
+    return escaped(name, SPECIAL);
+  }
+
+  private static String escaped(String name, Pattern special) {
+    return special
         .matcher(name)
         .replaceAll(
             it ->

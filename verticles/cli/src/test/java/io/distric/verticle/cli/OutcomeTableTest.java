@@ -102,6 +102,33 @@ final class OutcomeTableTest {
   @TempDir Path folder;
 
   @Test
+  void shouldNameAStepWithoutANameByItsCondition() throws IOException {
+    // when
+    List<String> rows =
+        texts(
+            """
+            workflow w {
+              steps {
+                task p: x.get with { read_only: true }
+                if p.result.lapsed and p.result.state == "a|b" { finish no: {} }
+              }
+            }
+            test "a missing field" {
+              given workflow w
+              mock x.get => {}
+              expect workflow w started
+            }
+            """);
+
+    // then
+    assertTrue(
+        rows.contains(
+            "w | failed | because: p or if p.result.lapsed and p.result.state == \"a\\u007cb\""
+                + " fails | in effect: nothing"),
+        () -> String.join("\n", rows));
+  }
+
+  @Test
   void shouldListEachEndingOnce() throws IOException {
     // when
     List<String> rows = texts(HIRE);
