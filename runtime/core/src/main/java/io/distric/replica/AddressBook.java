@@ -79,6 +79,12 @@ public final class AddressBook {
     return stated.getOrDefault(node, "");
   }
 
+  /** Whether a caller states another address than the one that this node has adopted for it. */
+  public boolean isReplaced(String node, String address) {
+    String present = adopted.get(node);
+    return present != null && !isAt(new Member(node, present), address);
+  }
+
   /** Whether a caller that states an address is the member itself, and not a copy elsewhere. */
   public boolean isAt(Member stored, String address) {
     return address.equals(resolve(stored).address()) || address.equals(stated.get(stored.nodeId()));

@@ -158,6 +158,34 @@ final class ChangedAddressesTest {
     }
   }
 
+  @Test
+  @Tag("all")
+  void shouldCountNoCopyWhileASilentCoordinatorMayReachTheMember() throws Exception {
+    try (LocalCluster cluster = cluster("own")) {
+      // given: for n0, this looks like a split with n1 and n2 on the other side
+      cluster.start(0, 1, 2);
+      complete(cluster.node(0));
+      cluster.stop(2);
+      cluster.stop(1);
+      String url = cluster.urls().getFirst();
+
+      // when
+      move(cluster, 2);
+      Future<LocalNode> copy = cluster.startLater(2);
+
+      // then
+      LocalCluster.await("the doubt", () -> run("doctor", url).contains("distric cluster add n2"));
+      assertFalse(copy.isDone());
+      assertEquals(List.of(""), cluster.leaders(0).stream().distinct().toList());
+
+      // when
+      assertEquals(0, new Console().run("cluster add n2 --url " + url));
+
+      // then
+      complete(cluster.node(2));
+    }
+  }
+
   /** Leaves n0 running with three messages. n2 lacks them, and n1 has a copy from before them. */
   private void leaveOldCopy(LocalCluster cluster) throws Exception {
     cluster.start(0, 1, 2);

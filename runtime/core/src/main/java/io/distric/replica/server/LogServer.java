@@ -4,6 +4,7 @@ import io.distric.config.HostPort;
 import io.distric.config.ReplicaConfig;
 import io.distric.replica.AddressBook;
 import io.distric.replica.LocalMember;
+import io.distric.replica.Member;
 import io.distric.replica.correction.Backlogs;
 import io.distric.replica.correction.CheckedReplies;
 import io.distric.replica.correction.LastingSenders;
@@ -17,6 +18,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -204,6 +206,11 @@ public final class LogServer {
 
   public MemberConnections connections() {
     return connections;
+  }
+
+  /** The members of each group. */
+  public List<List<Member>> members() {
+    return groups.values().stream().map(group -> group.members().list()).toList();
   }
 
   /** See {@code Replicas.checkConnections}. All sets of logs share the connections. */

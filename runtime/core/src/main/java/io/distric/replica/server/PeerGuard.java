@@ -103,6 +103,7 @@ public final class PeerGuard implements ServerInterceptor {
       replies.refuse(NOT_OPEN);
       return new ServerCall.Listener<>() {};
     }
+    String caller = Addressee.statedAddress(headers).orElse(null);
     return new SimpleForwardingServerCallListener<>(next.startCall(replies, headers)) {
       private boolean refused;
       private TermHistory history = TermHistory.EMPTY;
@@ -111,7 +112,7 @@ public final class PeerGuard implements ServerInterceptor {
       @Override
       public void onMessage(Q request) {
         RaftRpcRequestProto header = header(request);
-        Served served = header == null ? null : log(header);
+        Served served = header == null || isReplaced(header, caller) ? null : log(header);
         history = RequestNotes.history(request).orElse(history);
         if (request instanceof AppendEntriesRequestProto append
             && (served == null ? !closed : !served.keeper.admits(append, history))) {
@@ -187,6 +188,11 @@ public final class PeerGuard implements ServerInterceptor {
     }
     replies.use(group);
     return true;
+  }
+
+  /** A leader would go on counting itself, although its copy has taken its place. */
+  private boolean isReplaced(RaftRpcRequestProto header, @Nullable String address) {
+    return address != null && addresses.isReplaced(header.getRequestorId().toStringUtf8(), address);
   }
 
   /** A member and its copy could both get the vote of this node, and lead in the same term. */

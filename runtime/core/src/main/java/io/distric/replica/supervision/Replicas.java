@@ -307,6 +307,12 @@ public final class Replicas implements AutoCloseable {
     return logs == null ? Map.of() : logs.server().connections().called();
   }
 
+  /** The members of each open log, also in the sets that run beside this one. */
+  public List<List<Member>> membersOfAllLogs() {
+    OpenLogs logs = supervisor.logs();
+    return logs == null ? List.of() : logs.server().members();
+  }
+
   /** Lets all sets of logs call a member at another address, unless they are closed. Blocks. */
   public void adopt(Member moved) {
     OpenLogs logs = supervisor.logs();

@@ -48,6 +48,22 @@ final class MovedMemberTest {
   }
 
   @Test
+  void shouldNotFollowALeaderWhoseCopyItHasAdopted() throws IOException {
+    try (TwoMembers members = new TwoMembers(dir)) {
+      // given
+      members.awaitNextEntry();
+
+      // when
+      members.second.adopt(new Member("n0", "127.0.0.1:" + members.ports[2]));
+
+      // then
+      Waiting.until("n0 steps down", () -> !members.first.group("ledger").status().leads());
+      members.second.adopt(new Member("n0", members.first.address()));
+      members.awaitNextEntry();
+    }
+  }
+
+  @Test
   void shouldReportCommittedEntriesAfterARestartWithoutALeader() throws IOException {
     // given: a leader closes without a snapshot
     long committed;

@@ -268,6 +268,7 @@ public final class Cluster {
       health.register(AddressDoubt.CHECK, () -> AddressDoubt.toHealth(addresses.report()));
       LinkWatch links = new LinkWatch(node, link, others.silences(), addresses, member::startup);
       member.reportLinks(links::contacts);
+      member.settings().reportAddresses(addresses::wanted);
       links.start(replicas, registry, jobs);
     }
   }

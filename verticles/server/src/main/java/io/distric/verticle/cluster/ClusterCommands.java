@@ -31,6 +31,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Changes the members of the cluster on request. Sends each change to the coordinator that can
@@ -42,6 +44,7 @@ record ClusterCommands(
     ClusterView cluster, ClusterMember self, Supplier<Collection<NamespaceInfo>> namespaces)
     implements MemberCommands {
 
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterCommands.class);
   private static final long TIMEOUT_SECONDS = 30;
 
   /** Time for which a request waits for the votes of members that start. */
@@ -81,6 +84,26 @@ record ClusterCommands(
       case LEAD -> lead(node);
       case DRAIN -> drain(node, confirmed);
     };
+  }
+
+  @Override
+  public boolean restoreMajority(String node, String client) throws InterruptedException {
+    BooleanSupplier hasLeader = () -> !leader("catalog").isEmpty();
+    if (hasLeader.getAsBoolean() || groupsOf(node).isEmpty() || statedAddresses(node).size() != 1) {
+      return hasLeader.getAsBoolean();
+    }
+    LOG.warn(
+        "Client '{}' approves the address {} of coordinator {}. The catalog has no leader, so the"
+            + " audit log gets its record later",
+        client,
+        statedAddresses(node),
+        node);
+    return await(
+        () -> {
+          allow(node);
+          return hasLeader.getAsBoolean();
+        },
+        VOTES_TIMEOUT);
   }
 
   private @Nullable Problem add(String node) throws InterruptedException {

@@ -6,7 +6,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out the commands of a node. Thread-safe. */
-@FunctionalInterface
 public interface MemberCommands {
   /**
    * Changes the cluster, and waits until the change is complete.
@@ -17,4 +16,13 @@ public interface MemberCommands {
    */
   @Nullable Problem run(Action action, String node, Set<String> confirmed)
       throws InterruptedException;
+
+  /**
+   * Approves the new address of a member if the catalog has no leader, and waits for one. Without
+   * it, the audit log cannot record the command.
+   *
+   * @param client names the operator in the log of this node
+   * @return whether the catalog has a leader
+   */
+  boolean restoreMajority(String node, String client) throws InterruptedException;
 }

@@ -3,12 +3,14 @@ package io.distric.verticle.cluster;
 import io.distric.config.NodeConfig;
 import io.distric.verticle.link.PeerStatus;
 import io.distric.verticle.link.ReplicaReport;
+import io.distric.verticle.reach.AddressWatch;
 import io.distric.verticle.reach.Zones;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,6 +29,7 @@ final class SharedSettings {
   private final String partitionBy;
   private final String zone;
   private final Map<String, String> values = new TreeMap<>();
+  private volatile Supplier<String> addresses = () -> "";
 
   SharedSettings(NodeConfig config) {
     partitions = config.coordinate().partitions();
@@ -49,6 +52,11 @@ final class SharedSettings {
     return Stream.of(list.split(",")).sorted().collect(Collectors.joining(","));
   }
 
+  /** Sets a function that returns {@link AddressWatch#wanted}. */
+  void reportAddresses(Supplier<String> wanted) {
+    addresses = wanted;
+  }
+
   /** The report of this node without its replicas. */
   ReplicaReport report() {
     return report(Map.of(), "", false);
@@ -58,6 +66,7 @@ final class SharedSettings {
     // The fields count only for a new cluster, so they are no part of the differences.
     Map<String, String> reported = new TreeMap<>(values);
     reported.put(PARTITION_BY, partitionBy);
+    reported.put(AddressWatch.SETTING, addresses.get());
     if (conflict) {
       reported.put(ReplicaReport.CONFLICT, "");
     }

@@ -39,11 +39,18 @@ final class MemberRoutes implements Routes {
 
   @Override
   public void bind(Handlers handlers) {
+    handlers.beforeAudit("addCoordinator", this::restoreMajority);
     handlers.on("addCoordinator", call -> change(call, Action.ADD));
     handlers.on("removeCoordinator", call -> change(call, Action.REMOVE));
     handlers.on("transferLeader", call -> change(call, Action.LEAD));
     handlers.on("drainCoordinator", call -> change(call, Action.DRAIN));
     handlers.on("finishUpgrade", this::finishUpgrade);
+  }
+
+  private void restoreMajority(Call call, Runnable then) {
+    String node = call.pathParam("id");
+    String client = call.author().who();
+    threads.run(call, () -> commands.restoreMajority(node, client), _ -> then.run());
   }
 
   private void finishUpgrade(Call call) {

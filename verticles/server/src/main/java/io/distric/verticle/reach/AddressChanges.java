@@ -8,12 +8,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
  * Decides which new addresses of members this coordinator adopts. A copy of a data folder has the
- * id and the keys of its member. So the operator must have named the new address, and the old one
- * must be abandoned. Times are in nanoseconds. Has no clock of its own; not thread-safe.
+ * id and the keys of its member. So the operator must have named the new address, the old one must
+ * be abandoned, and the other members must agree. Times are in nanoseconds. Has no clock of its
+ * own; not thread-safe.
  */
 final class AddressChanges {
 
@@ -25,6 +27,8 @@ final class AddressChanges {
 
   private final String node;
   private final Predicate<String> added;
+
+  private List<Member> wanted = List.of();
 
   /** Since when each member has stated an address at which this node does not call it. */
   private Map<Member, Long> since = Map.of();
@@ -53,19 +57,28 @@ final class AddressChanges {
    *
    * @param called where this node calls each other member, by node id
    * @param claims what the connected coordinators of this cluster state
+   * @param isAgreed whether enough other members want an address, see {@link #isAgreed}
    */
-  Decision update(Map<String, CalledAddress> called, List<Claim> claims, long now) {
+  Decision update(
+      Map<String, CalledAddress> called, List<Claim> claims, Predicate<Member> isAgreed, long now) {
     Map<Member, Long> next = new HashMap<>();
     List<Member> moved = new ArrayList<>();
+    Map<String, String> addresses = new TreeMap<>();
     List<AddressDoubt> doubts = new ArrayList<>();
     called.forEach(
         (member, old) -> {
           List<Claim> own = claims.stream().filter(it -> it.node().equals(member)).toList();
+          addresses.put(
+              member, old.abandoned() || old.stated().isEmpty() ? old.address() : old.stated());
           for (String address : otherAddresses(old, own)) {
             Member change = new Member(member, address);
             long first = since.getOrDefault(change, now);
             next.put(change, first);
-            if (now - first >= ADOPT_AFTER.toNanos() && mayAdopt(change, old, own)) {
+            boolean isWanted = now - first >= ADOPT_AFTER.toNanos() && mayAdopt(change, old, own);
+            if (isWanted) {
+              addresses.put(member, address);
+            }
+            if (isWanted && (added.test(member) || isAgreed.test(change))) {
               moved.add(change);
             } else if (now - first >= REPORT_AFTER.toNanos()) {
               boolean twice = runsTwice(old, own);
@@ -76,7 +89,35 @@ final class AddressChanges {
           }
         });
     since = next;
+    wanted =
+        addresses.entrySet().stream().map(it -> new Member(it.getKey(), it.getValue())).toList();
     return new Decision(moved, doubts);
+  }
+
+  /** The addresses of the members that this node uses, or adopts if the others agree. */
+  List<Member> wanted() {
+    return wanted;
+  }
+
+  /**
+   * Whether no log can get a majority with the old address of a member. A coordinator that does not
+   * answer may still reach it there, on the other side of a split network.
+   *
+   * @param logs the members of each log on this node
+   * @param agrees whether the coordinator with an id wants the new address
+   */
+  boolean isAgreed(Member change, List<List<Member>> logs, Predicate<String> agrees) {
+    for (List<Member> members : logs) {
+      List<String> nodes = members.stream().map(Member::nodeId).toList();
+      long others =
+          nodes.stream()
+              .filter(it -> !it.equals(node) && !it.equals(change.nodeId()) && !agrees.test(it))
+              .count();
+      if (nodes.contains(change.nodeId()) && others > 0 && 2 * (others + 1) > nodes.size()) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** An address that a member states at the called one is only another name, while that works. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,11 +25,15 @@ public final class AddressWatch {
 
   private static final Logger LOG = LoggerFactory.getLogger(AddressWatch.class);
 
+  /** The key of {@link #wanted} among the settings that coordinators report to each other. */
+  public static final String SETTING = "addresses";
+
   private final String node;
   private final Replicas replicas;
   private final AddressChanges changes;
   private List<AddressDoubt> own = List.of();
   private volatile List<AddressDoubt> report = List.of();
+  private volatile String wanted = "";
 
   /**
    * Creates a watch that {@link LinkWatch} runs.
@@ -53,7 +58,9 @@ public final class AddressWatch {
    */
   void check(LinkVerticle.Coordinators others, List<Link> broken, long now) {
     Map<String, CalledAddress> called = replicas.calledAddresses();
-    AddressChanges.Decision decision = changes.update(called, others.claims(), now);
+    AddressChanges.Decision decision =
+        changes.update(called, others.claims(), change -> isAgreed(change, others), now);
+    wanted = changes.wanted().stream().map(AddressWatch::line).collect(Collectors.joining());
     for (Member moved : decision.moved()) {
       LOG.info(
           "Coordinator {} has moved from {} to {}. This node calls it there",
@@ -87,5 +94,28 @@ public final class AddressWatch {
       }
     }
     return doubts;
+  }
+
+  /**
+   * The addresses of the members that this node uses or would adopt, for the other coordinators.
+   */
+  public String wanted() {
+    return wanted;
+  }
+
+  private boolean isAgreed(Member change, LinkVerticle.Coordinators others) {
+    List<String> agreeing =
+        others.running().stream().filter(it -> agrees(it, change)).map(PeerStatus::node).toList();
+    return changes.isAgreed(change, replicas.membersOfAllLogs(), agreeing::contains);
+  }
+
+  /** An older release reports no addresses. A coordinator without data counts no member. */
+  private static boolean agrees(PeerStatus peer, Member change) {
+    String addresses = peer.replicas().settings().get(SETTING);
+    return addresses == null || peer.cluster().isEmpty() || addresses.contains(line(change));
+  }
+
+  private static String line(Member member) {
+    return "[%s at %s]".formatted(member.nodeId(), member.address());
   }
 }

@@ -75,7 +75,8 @@ public final class ApiRouter {
       }
       Consumer<Call> own = replay.around(operation, handlers.of(operation));
       Consumer<Call> handler = catalog == null ? own : catalog.around(operation, own);
-      route.handler(context -> gate.pass(context, operation, handler));
+      var preparation = handlers.preparationOf(operation);
+      route.handler(context -> gate.pass(context, operation, preparation, handler));
       if (catalog != null) {
         route.failureHandler(catalog::failed);
       }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** The handler of each operation of the HTTP API. Confined to one event loop. */
@@ -14,6 +15,7 @@ public final class Handlers {
   private final Vertx vertx;
   private final Operations operations;
   private final Map<String, Consumer<Call>> byOperation = new HashMap<>();
+  private final Map<String, BiConsumer<Call, Runnable>> preparations = new HashMap<>();
 
   Handlers(Vertx vertx, Operations operations) {
     this.vertx = vertx;
@@ -51,12 +53,25 @@ public final class Handlers {
     on(operationId, call -> call.fail(ApiRouter.notFound(call.request())));
   }
 
+  /**
+   * Sets a step for an operation that can be needed to make the audit log available.
+   *
+   * @param step runs after the checks of the gate, and calls its second argument when it is done
+   */
+  public void beforeAudit(String operationId, BiConsumer<Call, Runnable> step) {
+    preparations.put(operationId, step);
+  }
+
   /** Returns the ids of the operations that have no handler yet. */
   public List<String> missing() {
     return operations.all().stream()
         .map(Operation::id)
         .filter(id -> !byOperation.containsKey(id))
         .toList();
+  }
+
+  BiConsumer<Call, Runnable> preparationOf(Operation operation) {
+    return preparations.getOrDefault(operation.id(), (_, then) -> then.run());
   }
 
   Consumer<Call> of(Operation operation) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -60,7 +61,11 @@ public final class RequestGate {
   }
 
   /** Calls the handler of an operation, or refuses the request. */
-  void pass(RoutingContext context, Operation operation, Consumer<Call> handler) {
+  void pass(
+      RoutingContext context,
+      Operation operation,
+      BiConsumer<Call, Runnable> preparation,
+      Consumer<Call> handler) {
     if (!operation.needsKey()) {
       handler.accept(Call.withoutKey(context));
       return;
@@ -85,7 +90,14 @@ public final class RequestGate {
     QueryNames.warn(parameters, operation.parameters(), call.warningsWithoutData());
     Runnable handle = () -> handle(call, handler);
     if (operation.audit() != null) {
-      audit.begin(call, operation.audit(context.pathParams(), context.queryParams()::get), handle);
+      var what = operation.audit(context.pathParams(), context.queryParams()::get);
+      call.pauseBody();
+      preparation.accept(
+          call,
+          () -> {
+            audit.begin(call, what, handle);
+            call.resumeBody();
+          });
     } else if (operation.id().equals(LIST_AUDIT)) {
       audit.awaitOutcomes(call, handle);
     } else if (operation.parameters().contains(POSITION)) {

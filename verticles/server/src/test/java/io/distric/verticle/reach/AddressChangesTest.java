@@ -1,6 +1,8 @@
 package io.distric.verticle.reach;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.replica.CalledAddress;
 import io.distric.replica.Member;
@@ -10,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class AddressChangesTest {
@@ -24,6 +27,7 @@ final class AddressChangesTest {
 
   private final Set<String> added = new HashSet<>();
   private final AddressChanges changes = new AddressChanges("n1", added::contains);
+  private boolean isAgreed = true;
 
   @Test
   void shouldAdoptAListedAddressWhenTheOldOneIsAbandoned() {
@@ -84,6 +88,37 @@ final class AddressChangesTest {
   }
 
   @Test
+  void shouldWaitForTheOthersUnlessTheNodeIsAdded() {
+    // given
+    isAgreed = false;
+    assertEquals(doubt(false), lasting(ABANDONED, LISTED));
+    assertEquals(ADOPTED.moved(), changes.wanted());
+
+    // when
+    added.add("n3");
+
+    // then
+    assertEquals(ADOPTED, lasting(ABANDONED, LISTED));
+  }
+
+  @Test
+  void shouldAgreeOnlyIfNoLogCanGetAMajorityWithTheOldAddress() {
+    Member moved = new Member("n3", NEW);
+    List<Member> five = Stream.of(1, 2, 3, 4, 5).map(n -> new Member("n" + n, OLD)).toList();
+    List<Member> three = five.subList(0, 3);
+    List<Member> replaced = List.of(five.get(0), five.get(1), moved);
+
+    assertFalse(changes.isAgreed(moved, List.of(three), _ -> false));
+    assertTrue(changes.isAgreed(moved, List.of(three), "n2"::equals));
+    assertFalse(changes.isAgreed(moved, List.of(five), "n4"::equals));
+    assertTrue(changes.isAgreed(moved, List.of(five), it -> !it.equals("n2")));
+    assertFalse(changes.isAgreed(moved, List.of(five, three), it -> !it.equals("n2")));
+    assertTrue(changes.isAgreed(moved, List.of(five.subList(0, 2)), _ -> false));
+    // The others can have adopted another address than the one in the log.
+    assertFalse(changes.isAgreed(moved, List.of(replaced), _ -> false));
+  }
+
+  @Test
   void shouldIgnoreTheClaimsOfOtherNodes() {
     assertEquals(NOTHING, lasting(ABANDONED, new Claim("n2", NEW, true)));
   }
@@ -98,6 +133,6 @@ final class AddressChangesTest {
   }
 
   private Decision update(long now, CalledAddress called, Claim... claims) {
-    return changes.update(Map.of("n3", called), List.of(claims), now);
+    return changes.update(Map.of("n3", called), List.of(claims), _ -> isAgreed, now);
   }
 }
