@@ -106,6 +106,8 @@ def test_should_repeat_the_refused_part_of_a_batch(serve):
 
 ERROR = {"code": "c", "message": "m"}
 FAILED = {"workflow_instance_id": "i", "status": "failed", "error": ERROR}
+UNMATCHED = {"workflow_id": "w", "signal": "s", "status": "unmatched"}
+REFUSED = {"workflow_id": "w", "status": "delivered", "reached": 1, "refused": 1}
 ACTION = {"bulk_action_id": "a", "status": "completed", "ended_at": "t", "dry_run": False}
 COUNTS = {"done": 1, "refused": 0, "refusals": []}
 
@@ -115,6 +117,9 @@ COUNTS = {"done": 1, "refused": 0, "refusals": []}
     [
         (lambda it: it.send({}, wait=1), {"instances": ["i"]}, "DC-7006"),
         (lambda it: it.send({}, wait=1), {"instances": ["i"], "results": [FAILED]}, "c"),
+        (lambda it: it.send({}, wait=1), {"signals": [UNMATCHED]}, None),
+        (lambda it: it.send({}, wait=1), {"cancellations": [REFUSED]}, None),
+        (lambda it: it.instance("i").cancel(), FAILED, "c"),
         (lambda it: it.send({}, wait_state=1), {"wait_outcome": "timeout"}, "DC-7006"),
         (lambda it: it.instance("i").signal("s", wait_state=1), {"wait_outcome": "unused"}, None),
         (lambda it: it.dead_letters.retry(["i"]), {"results": [FAILED]}, "c"),

@@ -2663,6 +2663,10 @@ export interface components {
             matched?: string[];
             /** @description workflow instances that were started */
             instances?: string[];
+            /** @description the signals that rules have sent; absent if there are none */
+            signals?: components["schemas"]["SignalReceipt"][];
+            /** @description the cancellations that rules have sent; absent if there are none */
+            cancellations?: components["schemas"]["CancellationReceipt"][];
             /** Format: int32 */
             partition?: number;
             /** @description place in the log; null if the message is not logged */

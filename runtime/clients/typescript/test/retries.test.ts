@@ -105,6 +105,9 @@ test("an incomplete result is an error", async (t) => {
   const cases: [(client: Client) => Promise<unknown>, object, string | undefined][] = [
     [(it) => it.send({}, { waitForResults: 1 }), { instances: ["i"] }, "DC-7006"],
     [(it) => it.send({}, { waitForResults: 1 }), { instances: ["i"], results: [failed] }, "c"],
+    [(it) => it.send({}, { waitForResults: 1 }), { signals: [{ signal: "s", status: "unmatched" }] }, undefined],
+    [(it) => it.send({}, { waitForResults: 1 }), { cancellations: [{ status: "delivered", refused: 1 }] }, undefined],
+    [(it) => it.instance("i").cancel(), failed, "c"],
     [(it) => it.send({}, { waitForState: 1 }), { wait_outcome: "timeout" }, "DC-7006"],
     [(it) => it.instance("i").signal("s", {}, { waitForState: 1 }), { wait_outcome: "unused" }, undefined],
     [(it) => it.deadLetters.retry(["i"]), { results: [failed] }, "c"],

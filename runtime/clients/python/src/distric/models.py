@@ -34,6 +34,8 @@ class BatchItem(TypedDict):
     catalog_version: NotRequired[int]
     matched: NotRequired[list[str]]
     instances: NotRequired[list[str]]
+    signals: NotRequired[list[SignalReceipt]]
+    cancellations: NotRequired[list[CancellationReceipt]]
     partition: NotRequired[int]
     position: NotRequired[str | None]
     results: NotRequired[list[Result]]

@@ -11,7 +11,7 @@ import { pause } from "./retries.js";
 import { OUTPUT_MILLIS, type SharedOutputs } from "./shared.js";
 import { type CallOptions, json, path, type Query, type Request, type Transport } from "./transport.js";
 import type { Instance, MoveEffect, Receipt, Schemas } from "./types.js";
-import { wholeChanges, wholeSignal } from "./whole.js";
+import { wholeCancellation, wholeChanges, wholeSignal } from "./whole.js";
 
 /** Longest wait of one request, so that proxies do not close its connection as idle. */
 const REQUEST_WAIT_MILLIS_MAX = 25_000;
@@ -178,10 +178,10 @@ export class InstanceHandle<Output = Json> {
     return wholeSignal(await this.#change(signalRequest(`${this.#path}/signals`, name, payload, options)));
   }
 
-  /** Stops the instance, and undoes its completed tasks. */
-  cancel({ reason, now, signal, ...others }: CancelOptions = {}): Promise<Instance> {
+  /** Stops the instance, and undoes its completed tasks. If it fails at once, this causes an `IncompleteError`. */
+  async cancel({ reason, now, signal, ...others }: CancelOptions = {}): Promise<Instance> {
     const query = { reason, now, ...acceptance(others) };
-    return this.#change({ method: "POST", path: `${this.#path}/cancel`, query, signal });
+    return wholeCancellation(await this.#change({ method: "POST", path: `${this.#path}/cancel`, query, signal }));
   }
 
   /** Returns what `cancel` would undo and leave, and how the instance would end. Changes nothing. */

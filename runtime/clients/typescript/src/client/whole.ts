@@ -9,7 +9,7 @@ type Lack = [string, string | undefined];
 
 /** Requires that the wait for the results or for the signal of a message has succeeded. */
 export function wholeReceipt(receipt: Receipt, awaitsResults: boolean): Receipt {
-  const lack = awaitsResults ? lackOfResults(receipt) : lackOfSignal(receipt);
+  const lack = awaitsResults ? (lackOfActions(receipt) ?? lackOfResults(receipt)) : lackOfSignal(receipt);
   if (lack) throw new IncompleteError(...lack, receipt);
   return receipt;
 }
@@ -19,6 +19,13 @@ export function wholeSignal(instance: Instance): Instance {
   const lack = lackOfSignal(instance);
   if (lack) throw new IncompleteError(...lack, instance);
   return instance;
+}
+
+/** Requires that a cancellation has not made a dead letter of its instance. */
+export function wholeCancellation(instance: Instance): Instance {
+  if (instance.status !== "failed") return instance;
+  const message = `instance ${instance.workflow_instance_id} has failed instead, and is a dead letter`;
+  throw new IncompleteError(message, instance.error?.code, instance);
 }
 
 /** Requires that no message was refused, and that each wait has succeeded. */
@@ -58,7 +65,20 @@ export function wholeAction(action: BulkAction): BulkAction {
 
 function lackOfItem(item: BatchItem, awaitsResults: boolean): Lack | undefined {
   if (item.error) return [`refused with ${item.error.code}: ${item.error.detail}`, item.error.code];
-  return awaitsResults ? lackOfResults(item) : undefined;
+  return awaitsResults ? (lackOfActions(item) ?? lackOfResults(item)) : undefined;
+}
+
+/** A cancellation that finds no instance has its result. */
+function lackOfActions({ signals = [], cancellations = [] }: Receipt | BatchItem): Lack | undefined {
+  for (const action of [...signals, ...cancellations]) {
+    const isRefused = action.status === "refused" || (action.refused ?? 0) > 0;
+    if (!isRefused && !("signal" in action && action.status === "unmatched")) continue;
+    const what = "signal" in action ? `signal '${action.signal}'` : "cancellation";
+    const fault = isRefused ? "was refused" : "has reached no instance";
+    const why = action.reason ? `: ${action.reason}` : "";
+    return [`the ${what} for workflow '${action.workflow_id}' ${fault}${why}`, undefined];
+  }
+  return undefined;
 }
 
 function lackOfResults({ instances = [], results = [] }: Receipt | BatchItem): Lack | undefined {

@@ -26,7 +26,7 @@ from .messages import ID_HEADER, id_or_new
 from .request import Repeated, Request, json_body, path
 from .shared import SharedOutputs
 from .transport import Transport
-from .whole import check_changes, check_signal
+from .whole import check_cancelled, check_changes, check_signal
 
 T = TypeVar("T")
 
@@ -95,9 +95,14 @@ class InstanceHandle:
         return instance
 
     def cancel(self, reason: str | None = None, *, now: bool = False) -> Instance:
-        """Cancels the instance. With `now`, its undo tasks do not run."""
+        """Cancels the instance. With `now`, its undo tasks do not run.
+
+        Raises IncompleteError if the instance has become a dead letter at once.
+        """
         query = {"reason": reason, "now": now or None, **self._acceptance()}
-        return self._change(Request("POST", f"{self._path}/cancel", query))
+        instance = self._change(Request("POST", f"{self._path}/cancel", query))
+        check_cancelled(instance)
+        return instance
 
     def preview_cancel(self, *, now: bool = False) -> list[MoveEffect]:
         """Returns what `cancel` would undo and leave, and how the instance would end."""

@@ -24,6 +24,14 @@ def check_signal(instance: Mapping[str, Any]) -> None:
         raise IncompleteError(*lack, instance)
 
 
+def check_cancelled(instance: Mapping[str, Any]) -> None:
+    """Requires that a cancellation has not made a dead letter of its instance."""
+    if instance.get("status") == "failed":
+        id = instance["workflow_instance_id"]
+        message = f"instance {id} has failed instead, and is a dead letter"
+        raise IncompleteError(message, (instance.get("error") or {}).get("code"), instance)
+
+
 def check_batch(items: Sequence[Mapping[str, Any]], awaits_results: bool) -> None:
     """Requires that no message was refused, and that each wait has succeeded."""
     for index, item in enumerate(items):
@@ -61,7 +69,21 @@ def check_action(action: BulkAction) -> None:
 def _lack(receipt: Mapping[str, Any], awaits_results: bool) -> _Lack | None:
     if error := receipt.get("error"):
         return f"refused with {error['code']}: {error['detail']}", error["code"]
-    return _lack_of_results(receipt) if awaits_results else _lack_of_signal(receipt)
+    if awaits_results:
+        return _lack_of_actions(receipt) or _lack_of_results(receipt)
+    return _lack_of_signal(receipt)
+
+
+def _lack_of_actions(receipt: Mapping[str, Any]) -> _Lack | None:
+    """A cancellation that finds no instance has its result."""
+    for action in (*receipt.get("signals", ()), *receipt.get("cancellations", ())):
+        is_refused = action["status"] == "refused" or action.get("refused", 0) > 0
+        if is_refused or ("signal" in action and action["status"] == "unmatched"):
+            what = f"signal '{action['signal']}'" if "signal" in action else "cancellation"
+            fault = "was refused" if is_refused else "has reached no instance"
+            why = f": {action['reason']}" if "reason" in action else ""
+            return f"the {what} for workflow '{action['workflow_id']}' {fault}{why}", None
+    return None
 
 
 def _lack_of_results(receipt: Mapping[str, Any]) -> _Lack | None:

@@ -316,7 +316,7 @@ final class AccessTest {
 
     // when
     HttpResponse<String> approval = post("/api/v1/catalog/approval?required=true", first);
-    Console author = as(0, anna, "apply -f " + rules);
+    Console author = as(3, anna, "apply -f " + rules);
     HttpResponse<String> waiting =
         node.post(
             "/api/v1/catalog", "application/yaml", Files.readAllBytes(rules), "X-API-Key", anna);
@@ -334,7 +334,7 @@ final class AccessTest {
             .addFile(SendRequest.getDescriptor().getFile().toProto())
             .build();
     Path shop = Files.write(dir.resolve("shop.binpb"), types.toByteArray());
-    Console pushed = as(0, anna, "schema push " + shop);
+    Console pushed = as(3, anna, "schema push " + shop);
     String set = as(0, bob, "proposal show 2").out();
     String replay = "/api/v1/proposals/2/replay?since=2020-01-01T00:00:00Z";
     HttpResponse<String> replayed = post(replay, bob);
@@ -342,9 +342,9 @@ final class AccessTest {
     assertTrue(replayed.body().contains("are not replayed: shop"), replayed.body());
     HttpResponse<String> rejected = post("/api/v1/proposals/2/reject", bob);
     assertEquals(409, post(replay, bob).statusCode());
-    as(0, anna, "schema push " + shop);
+    as(3, anna, "schema push " + shop);
     HttpResponse<String> withdrawn = post("/api/v1/proposals/3/withdraw", anna);
-    String end = run(0, "approval off");
+    String end = run(3, "approval off");
     as(0, bob, "proposal approve 4");
 
     // then

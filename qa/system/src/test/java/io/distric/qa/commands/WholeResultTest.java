@@ -157,6 +157,11 @@ final class WholeResultTest {
     String send = "message send {\"type\":\"paid\",\"id\":\"i1\"}";
     run(0, send);
     run(1, send + " --wait");
+    Message paid = Message.of(Map.of("type", "paid", "id", "i1"));
+    assertEquals("unmatched", client.send(paid).signals().getFirst().status());
+    var lost = assertThrows(IncompleteException.class, () -> client.send(paid.awaitingResults()));
+    assertEquals(
+        "the signal 'paid' for workflow 'invoice' has reached no instance", lost.getMessage());
     var _ = client.run("invoice", Map.of("id", "i1"));
     run(0, send + " --wait");
   }

@@ -158,7 +158,7 @@ final class ProposalReplayTest {
 
   /** Returns the number of the proposal that a command makes. */
   private static String propose(String command) {
-    String hint = as(0, author, command).err();
+    String hint = as(3, author, command).err();
     Matcher waiting = WAITING.matcher(hint);
     assertTrue(waiting.find(), hint);
     return waiting.group(1);

@@ -392,7 +392,7 @@ final class BulkActionsTest {
     LocalCluster.await(
         "it waits", () -> client.instances().list(sold.waitingFor("go")).iterator().hasNext());
     var order = client.instance(client.instances().list(sold).iterator().next().id());
-    var _ = order.cancel("too late");
+    assertThrows(IncompleteException.class, () -> order.cancel("too late"));
     apply(source.formatted("task c: core.echo"));
 
     // when

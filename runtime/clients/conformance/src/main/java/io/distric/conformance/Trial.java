@@ -1,6 +1,7 @@
 package io.distric.conformance;
 
 import io.distric.client.Client;
+import io.distric.client.IncompleteException;
 import io.distric.client.InstanceHandle;
 import io.distric.client.ProblemException;
 import io.distric.client.WaitTimeoutException;
@@ -194,7 +195,7 @@ final class Trial {
       if (instance.get().completedAt().isEmpty()) {
         instance.acceptEffects().cancelNow("the case has ended");
       }
-    } catch (ProblemException refused) {
+    } catch (ProblemException | IncompleteException refused) {
       if (instance.get().completedAt().isEmpty()) {
         throw refused;
       }

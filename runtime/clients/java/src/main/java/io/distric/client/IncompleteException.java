@@ -13,6 +13,7 @@ import io.distric.client.model.View;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +84,16 @@ public final class IncompleteException extends DistricException {
     return require(signalled, lackOfSignal(signalled.json()));
   }
 
+  /** Requires that a cancellation has not made a dead letter of its instance. */
+  static Instance checkCancelled(Instance instance) {
+    if (instance.status() != Status.FAILED) {
+      return instance;
+    }
+    String message = "instance " + instance.id() + " has failed instead, and is a dead letter";
+    Lack lack = new Lack(message, instance.error().map(Failure::code).orElse(null));
+    throw new IncompleteException(lack, instance.json().toString());
+  }
+
   /** Requires that an action has changed all its instances. A dry run only has to complete. */
   static BulkAction check(BulkAction action) {
     long left = action.isDryRun() ? 0 : action.refused() + action.deadLetters() + action.undoing();
@@ -133,7 +144,39 @@ public final class IncompleteException extends DistricException {
     return receipt
         .error()
         .map(it -> new Lack("refused with " + it.code() + ": " + it.detail(), it.code()))
-        .or(() -> awaitsResults ? lackOfResults(receipt) : lackOfSignal(receipt.json()));
+        .or(
+            () ->
+                awaitsResults
+                    ? lackOfActions(receipt).or(() -> lackOfResults(receipt))
+                    : lackOfSignal(receipt.json()));
+  }
+
+  /** A cancellation that finds no instance has its result. */
+  private static Optional<Lack> lackOfActions(Receipt receipt) {
+    Stream<Lack> signals =
+        receipt.signals().stream()
+            .filter(it -> it.status().equals("unmatched") || isRefused(it.json()))
+            .map(it -> lackOfAction("signal '" + it.name() + "'", it.json()));
+    Stream<Lack> cancellations =
+        receipt.cancellations().stream()
+            .filter(it -> isRefused(it.json()))
+            .map(it -> lackOfAction("cancellation", it.json()));
+    return Stream.concat(signals, cancellations).findFirst();
+  }
+
+  private static boolean isRefused(JsonMap action) {
+    return action.text("status").equals("refused") || action.findNumber("refused").orElse(0) > 0;
+  }
+
+  private static Lack lackOfAction(String what, JsonMap action) {
+    String message =
+        "the %s for workflow '%s' %s%s"
+            .formatted(
+                what,
+                action.text("workflow_id"),
+                isRefused(action) ? "was refused" : "has reached no instance",
+                action.findText("reason").map(it -> ": " + it).orElse(""));
+    return new Lack(message, null);
   }
 
   private static Optional<Lack> lackOfResults(Receipt receipt) {

@@ -164,14 +164,17 @@ public final class InstanceHandle {
    * Stops the instance, and undoes its completed tasks.
    *
    * @param reason text that the instance shows as its error, or null
+   * @throws IncompleteException if the instance has become a dead letter at once
    */
   public Instance cancel(@Nullable String reason) {
-    return call(Request.post("/instances/{}/cancel", id).query("reason", reason));
+    return IncompleteException.checkCancelled(
+        call(Request.post("/instances/{}/cancel", id).query("reason", reason)));
   }
 
   /** Like {@link #cancel}, but ends the instance without undoing its tasks. */
   public Instance cancelNow(@Nullable String reason) {
-    return call(accepted("/instances/{}/cancel").query("now", true).query("reason", reason));
+    return IncompleteException.checkCancelled(
+        call(accepted("/instances/{}/cancel").query("now", true).query("reason", reason)));
   }
 
   /**

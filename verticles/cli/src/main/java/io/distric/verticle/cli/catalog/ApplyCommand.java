@@ -10,7 +10,6 @@ import io.distric.verticle.cli.author.RuleFiles;
 import io.distric.verticle.cli.client.NodeOption;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.CliCommand;
-import io.distric.verticle.cli.session.ExitCode;
 import io.distric.verticle.cli.session.Session;
 import io.distric.verticle.cli.session.Terminal;
 import io.vertx.core.json.JsonArray;
@@ -77,8 +76,7 @@ public final class ApplyCommand implements CliCommand {
     }
     CatalogChange answer = bundle.send(() -> apply(catalog, definition, options.dryRun(dryRun)));
     print(terminal, bundle, answer);
-    ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
-    return ExitCode.OK;
+    return ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
   }
 
   private CatalogChange apply(Catalog catalog, Definition definition, ChangeOptions options) {

@@ -65,6 +65,6 @@ public final class ApprovalCommand implements CliCommand {
             .map(" To end this, another person must run 'distric proposal approve %d'."::formatted)
             .orElse("");
     session.terminal().print(state + next);
-    return ExitCode.OK;
+    return verb == Verb.off && answer.proposal().isPresent() ? ExitCode.FINDINGS : ExitCode.OK;
   }
 }

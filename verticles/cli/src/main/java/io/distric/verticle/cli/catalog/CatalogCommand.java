@@ -116,8 +116,12 @@ public final class CatalogCommand implements CliCommand {
       case diff -> {
         return diff(terminal, client);
       }
-      case rollback -> rollback(terminal, client);
-      case adopt -> adopt(terminal, client.catalog());
+      case rollback -> {
+        return rollback(terminal, client);
+      }
+      case adopt -> {
+        return adopt(terminal, client.catalog());
+      }
     }
     return ExitCode.OK;
   }
@@ -141,7 +145,7 @@ public final class CatalogCommand implements CliCommand {
         : DiffCommand.print(terminal, output, ModelDiff.of(before.model(), after.get()));
   }
 
-  private void rollback(Terminal terminal, Client client) throws CliException {
+  private int rollback(Terminal terminal, Client client) throws CliException {
     long to = CliException.required(version, "give a version: distric catalog rollback VERSION");
     ChangeOptions options = effects.options().dryRun(dryRun);
     CatalogChange answer =
@@ -149,11 +153,11 @@ public final class CatalogCommand implements CliCommand {
             ? client.catalog().rollback(to, options)
             : client.catalog().rollback(to, items(), options);
     terminal.print(answer.json().toString());
-    ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
+    return ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
   }
 
   /** Changes results only after a dry run, whose catalog version confirms it. */
-  private void adopt(Terminal terminal, Catalog catalog) throws CliException {
+  private int adopt(Terminal terminal, Catalog catalog) throws CliException {
     ChangeOptions options =
         version == null ? ChangeOptions.NONE : ChangeOptions.NONE.ifVersion(version);
     CatalogChange answer = catalog.adoptMeaning(items(), options.dryRun(true).acceptEffects(true));
@@ -173,7 +177,7 @@ public final class CatalogCommand implements CliCommand {
       answer = catalog.adoptMeaning(items(), confirmed.acceptEffects(version != null));
     }
     terminal.print(output.json() ? answer.json().toString() : summary(answer, command));
-    ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
+    return ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
   }
 
   private static String summary(CatalogChange answer, String command) {

@@ -114,8 +114,8 @@ public final class CatalogUpgrades {
             "Namespace '%s' has catalog version %d with the corrected files."
                 .formatted(part.name(), answer.catalogVersion()));
       }
-      ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
-      complete &= answer.proposal().isEmpty();
+      complete &=
+          ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal()) == ExitCode.OK;
     }
     return complete;
   }

@@ -204,13 +204,14 @@ public final class ProposalCommand implements CliCommand {
         .stripTrailing();
   }
 
-  /** Tells the author of a change if it waits for approval. */
-  static void tellIfWaitingForApproval(Terminal terminal, Optional<Proposal> proposal) {
+  /** Tells the author of a change if it waits for approval, and returns the exit code. */
+  static int tellIfWaitingForApproval(Terminal terminal, Optional<Proposal> proposal) {
     if (proposal.isPresent()) {
       terminal.printError(
           ("the change is not in force: it waits for the approval of a second person. Somebody else"
                   + " with the role approver can apply it with 'distric proposal approve %d'")
               .formatted(proposal.get().id()));
     }
+    return proposal.isPresent() ? ExitCode.FINDINGS : ExitCode.OK;
   }
 }

@@ -91,7 +91,9 @@ public final class SchemaCommand implements CliCommand {
     Terminal terminal = session.terminal();
     switch (verb) {
       case rules -> terminal.print(RulesSchema.text().stripTrailing());
-      case push -> push(terminal);
+      case push -> {
+        return push(terminal);
+      }
       case list ->
           new ItemList("id", "version", "messages")
               .print(terminal, output, node.client().catalog().descriptors().list());
@@ -100,13 +102,13 @@ public final class SchemaCommand implements CliCommand {
         CatalogChange answer =
             node.client().catalog().descriptors().delete(set, ChangeOptions.NONE);
         terminal.print(answer.json().toString());
-        ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
+        return ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
       }
     }
     return ExitCode.OK;
   }
 
-  private void push(Terminal terminal) throws Exception {
+  private int push(Terminal terminal) throws Exception {
     Path file =
         Path.of(
             CliException.required(subject, "push needs a file: distric schema push shop.binpb"));
@@ -123,7 +125,7 @@ public final class SchemaCommand implements CliCommand {
             .filter(stored -> !output.json())
             .map(SchemaCommand::describe)
             .orElseGet(() -> AnswerJson.of(answer).encode()));
-    ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
+    return ProposalCommand.tellIfWaitingForApproval(terminal, answer.proposal());
   }
 
   private static String describe(CatalogItem set) {

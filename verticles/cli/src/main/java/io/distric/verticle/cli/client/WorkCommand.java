@@ -348,7 +348,9 @@ public final class WorkCommand implements CliCommand {
   }
 
   private Instance cancel(Terminal terminal, InstanceHandle handle) {
-    Instance instance = now ? handle.cancelNow(reason) : handle.cancel(reason);
+    Instance instance =
+        ClientErrors.oneEvenIfIncomplete(
+            () -> now ? handle.cancelNow(reason) : handle.cancel(reason), Instance::new);
     if (instance.status() == Status.FAILED) {
       terminal.printError(
           "the instance has failed instead, and is a dead letter; see 'distric instance"

@@ -11,7 +11,7 @@ public final class ExitCode {
   /** Invalid arguments or configuration. */
   public static final int USAGE = 2;
 
-  /** The linter has findings, or the data or the backup is usable but partial. */
+  /** The linter has findings, data or a backup is partial, or a change waits for approval. */
   public static final int FINDINGS = 3;
 
   public static final int NOT_FOUND = 4;

@@ -121,7 +121,10 @@ public final class ResultWatch {
   public static int exitCode(List<Receipt> receipts) throws CliException {
     for (Receipt receipt : receipts) {
       if (receipt.error().isPresent()
-          || receipt.signals().stream().anyMatch(it -> LOST_SIGNALS.contains(it.status()))
+          || receipt.signals().stream()
+              .anyMatch(it -> LOST_SIGNALS.contains(it.status()) || it.refused().orElse(0) > 0)
+          || receipt.cancellations().stream()
+              .anyMatch(it -> it.status().equals("refused") || it.refused() > 0)
           || receipt.results().stream().anyMatch(it -> it.status() != Status.COMPLETED)) {
         return ExitCode.FAILED;
       }
