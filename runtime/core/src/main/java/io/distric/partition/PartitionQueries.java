@@ -260,6 +260,11 @@ public final class PartitionQueries implements InstanceQueries {
     return counts;
   }
 
+  /** See {@link InstanceLists#usedKeys}. */
+  public long usedKeys(String workflow) {
+    return machines.stream().mapToLong(it -> it.read(lists -> lists.usedKeys(workflow))).sum();
+  }
+
   /** Returns the versions of workflows that have open instances or dead letters. */
   public List<OpenVersion> openVersions() {
     Map<List<DefinitionTable.Key>, OpenVersion> all = new HashMap<>();

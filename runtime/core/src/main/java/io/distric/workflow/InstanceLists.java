@@ -55,6 +55,11 @@ public final class InstanceLists {
     this.state = state;
   }
 
+  /** Returns the number of keys that the ended instances of a workflow keep for {@code once}. */
+  public long usedKeys(String workflow) {
+    return state.usedKeys.count(workflow);
+  }
+
   /** Returns the oldest ready task of each type and connection, with and without a key. */
   public List<OldestTask> oldestTasks() {
     return state.ready.positions.firstOfGroups().entrySet().stream()

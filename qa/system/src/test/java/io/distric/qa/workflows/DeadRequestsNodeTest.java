@@ -151,6 +151,22 @@ final class DeadRequestsNodeTest {
   }
 
   @Test
+  void shouldRefuseAnotherKeyForOnceWhileKeysAreUsed() throws Exception {
+    // given
+    String rules = "workflow w { key input.%s with { once: 1d }  steps { task t: core.echo } }";
+    start(RULES);
+    Path file = dir.resolve("w.distric");
+    run("apply -f " + Files.writeString(file, rules.formatted("id")));
+    run("workflow run w --wait -d {\"id\":1}");
+
+    // when
+    String refusal = run("apply -f " + Files.writeString(file, rules.formatted("number")));
+
+    // then
+    assertHas(refusal, "--accept-effects", "up to 1 used key can run again");
+  }
+
+  @Test
   void shouldRunNoElementOfAListThatItRefusesForLackOfRoom() throws Exception {
     // given: one invalid element fills the list, and two fill its reserve
     String rules =

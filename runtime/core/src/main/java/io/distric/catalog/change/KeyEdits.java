@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds changes of the catalog after which {@code once} misses the keys of earlier instances. */
+/** Finds the workflows that get {@code once}, which misses the keys of their ended instances. */
 final class KeyEdits {
 
   private KeyEdits() {}
@@ -22,33 +22,20 @@ final class KeyEdits {
     List<Diagnostic> warnings = new ArrayList<>();
     for (Workflow workflow : after.workflows()) {
       Workflow old = earlier.getOrDefault(workflow.id(), workflow);
-      if (isOnce(old) != isOnce(workflow) || (isOnce(old) && !old.key().equals(workflow.key()))) {
+      if (!isOnce(old) && isOnce(workflow)) {
         ItemKey item = new ItemKey(ItemKind.WORKFLOW, workflow.id());
         warnings.add(
             CatalogFault.KEYS_UNKNOWN.at(
                 files.getOrDefault(item, "catalog"),
                 workflow.span(),
-                "%s %s, so the repetition of an earlier start can run again"
-                    .formatted(item, change(old, workflow)),
-                hint(old)));
+                item
+                    + " has kept no keys before this version, so the repetition of an earlier start"
+                    + " can run again",
+                "its open instances and dead letters keep the business keys that they have; check"
+                    + " whether senders can still repeat the starts of ended ones"));
       }
     }
     return warnings;
-  }
-
-  private static String change(Workflow old, Workflow workflow) {
-    if (!isOnce(old)) {
-      return "has kept no keys before this version";
-    }
-    return isOnce(workflow) ? "has another key" : "loses once";
-  }
-
-  private static String hint(Workflow old) {
-    if (isOnce(old)) {
-      return "the used keys stay for their time, and count again after a rollback";
-    }
-    return "its open instances and dead letters keep the business keys that they have; check"
-        + " whether senders can still repeat the starts of ended ones";
   }
 
   private static boolean isOnce(Workflow workflow) {

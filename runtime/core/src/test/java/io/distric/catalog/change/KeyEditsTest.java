@@ -25,8 +25,8 @@ final class KeyEditsTest {
   @ParameterizedTest
   @CsvSource({
     "on_running: skip, once: 1d, id, R493 workflow 'w' has kept no keys before this version",
-    "once: 1d, on_running: skip, id, R493 workflow 'w' loses once",
-    "once: 1d, once: 1d, number, R493 workflow 'w' has another key",
+    "once: 1d, on_running: skip, id, ''",
+    "once: 1d, once: 1d, number, ''",
     "once: 1d, once: 30d, id, ''",
     "on_running: skip, on_running: wait, number, ''"
   })

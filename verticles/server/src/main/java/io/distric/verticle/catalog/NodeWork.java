@@ -21,6 +21,12 @@ record NodeWork(PartitionQueries partitions, FactsReads reads, FactsMachine fact
   }
 
   @Override
+  public long usedKeys(String workflow) throws RefusedException {
+    requireReplayed();
+    return partitions.usedKeys(workflow);
+  }
+
+  @Override
   public long lastTime(String schedule) throws RefusedException {
     requireReplayed();
     PlannedTimes.Runs runs = partitions.runsOf(schedule);

@@ -42,6 +42,7 @@ public record Comparison(
   public List<Diagnostic> effects(RunningWork work, long now) throws RefusedException {
     List<Diagnostic> effects = new ArrayList<>(new StrandedInstances(this).find(work));
     effects.addAll(new LostFacts(this, work).find());
+    effects.addAll(new LostKeys(this, work).find());
     effects.addAll(new ScheduleGaps(this, work, now).find());
     return effects;
   }

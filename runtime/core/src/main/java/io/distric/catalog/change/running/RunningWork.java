@@ -19,6 +19,11 @@ public interface RunningWork {
         }
 
         @Override
+        public long usedKeys(String workflow) {
+          return 0;
+        }
+
+        @Override
         public long lastTime(String schedule) {
           return 0;
         }
@@ -36,6 +41,9 @@ public interface RunningWork {
 
   /** Returns the versions of workflows that have open instances or dead letters. */
   List<OpenVersion> versions() throws RefusedException;
+
+  /** Returns the number of keys that the ended instances of a workflow keep for {@code once}. */
+  long usedKeys(String workflow) throws RefusedException;
 
   /**
    * Returns the last planned time that a schedule has run or skipped, in milliseconds since the

@@ -109,6 +109,14 @@ public final class UsedKeys implements StatePart<UsedKeys.Change> {
     return found != null && found.until() > now ? found : null;
   }
 
+  /** Returns the number of a workflow's keys, including those that have only just expired. */
+  public long count(String workflow) {
+    return pages.stream()
+        .filter(it -> it.workflow.equals(workflow))
+        .mapToLong(KeyPage::count)
+        .sum();
+  }
+
   /** Returns the engine time of the next sweep, or {@link Long#MAX_VALUE}. */
   public long nextExpiry() {
     return byEnd.isEmpty()

@@ -65,6 +65,11 @@ final class FakeWork implements RunningWork, AutoCloseable {
   }
 
   @Override
+  public long usedKeys(String workflow) {
+    return facts;
+  }
+
+  @Override
   public long lastTime(String schedule) {
     return lastTime;
   }

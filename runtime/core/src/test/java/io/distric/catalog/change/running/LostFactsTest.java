@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class LostFactsTest {
 
   private static final String FACTS =
-      "window w { key card  over 1h }  table t key network, site live  table n key ip live";
+      "window w { key card  over 1h }  table t key network, site live  table n key ip live"
+          + "  workflow pay { key input.id with { once: 1d }  steps { wait go: signal(\"go\") } }";
 
   private final FakeWork work = new FakeWork();
 
@@ -32,6 +33,8 @@ final class LostFactsTest {
           network, site | network | rules do not find the 3 rows of live table 't', because its key columns or its 'by' changed
           key ip | key ip by network | rules do not find the 3 rows of live table 'n', because its key columns or its 'by' changed
           table t | table u | rules do not find the 3 rows of live table 't', because it is removed
+          input.id | input.number | workflow 'pay' has another key, so the starts of up to 3 used keys can run again
+          once: 1d | on_running: "skip" | workflow 'pay' loses once, so the starts of up to 3 used keys can run again
           """)
   void shouldRefuseAnEditOnlyWhileItLosesSomething(String old, String next, String effect) {
     // given
@@ -47,7 +50,7 @@ final class LostFactsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"site,place", "key ip,key ip by prefix"})
+  @CsvSource({"site,place", "key ip,key ip by prefix", "once: 1d,once: 30d"})
   void shouldApplyAnEditThatKeepsTheRows(String old, String next) {
     // given
     work.catalog.done(files(FACTS));
