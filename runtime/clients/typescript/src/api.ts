@@ -4132,7 +4132,7 @@ export interface components {
             /** Format: uuid */
             id: string;
             /** @enum {string} */
-            status: "done" | "refused";
+            status: "done" | "possible" | "refused";
             error?: components["schemas"]["Failure"];
         };
         CountsOverTime: {
@@ -7008,7 +7008,10 @@ export interface operations {
     };
     deliverDeadRequests: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description check the change and return its outcome, but do not apply it */
+                dry_run?: components["parameters"]["DryRun"];
+            };
             header?: never;
             path?: never;
             cookie?: never;

@@ -186,7 +186,7 @@ class DeadRequest(TypedDict):
 
 class DeadRequestResult(TypedDict):
     id: str
-    status: Literal['done', 'refused']
+    status: Literal['done', 'possible', 'refused']
     error: NotRequired[Failure]
 
 

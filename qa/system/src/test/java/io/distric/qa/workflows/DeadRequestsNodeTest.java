@@ -82,6 +82,25 @@ final class DeadRequestsNodeTest {
   }
 
   @Test
+  void shouldPredictTheRefusalsOfADeliveryAndChangeNothing() throws Exception {
+    // given
+    start(RULES.replace("once: 1s", "once: 1h"));
+    fill("a");
+    String redrive = "dead-letter redrive --kind requests --all";
+
+    // when
+    String predicted = run(redrive + " --dry-run");
+
+    // then
+    assertEquals(3, predicted.lines().filter(it -> it.contains(" refused: ")).count(), predicted);
+    assertEquals(predicted, run(redrive));
+    send("a", "{'id':'a','open':true}");
+    assertHas(run(redrive + " --dry-run"), column("id").get(1) + " possible");
+    assertEquals(List.of("start", "signal", "input"), column("kind"));
+    assertEquals("", run("instance list --workflow invoice --status completed -o name").strip());
+  }
+
+  @Test
   void shouldEraseTheEntriesOfOnePerson() throws Exception {
     // given
     start(RULES);
@@ -191,6 +210,7 @@ final class DeadRequestsNodeTest {
     assertEquals(List.of(202, 503, 503, 202, 202, 503), statuses);
     assertEquals(List.of("input", "input"), column("kind"));
     assertEquals(4, run("instance list --workflow order -o name").lines().count());
+    assertHas(run("dead-letter redrive --dry-run " + column("id").getLast()), "refused", "/n");
   }
 
   @Test

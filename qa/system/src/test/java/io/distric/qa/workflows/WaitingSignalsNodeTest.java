@@ -78,6 +78,12 @@ final class WaitingSignalsNodeTest {
     assertEquals(1, entries.size(), entries::encode);
     assertEquals("withdraw", entries.getJsonObject(0).getString("rule_id"));
     assertEquals(id, entries.getJsonObject(0).getString("workflow_instance_id"));
+    post("messages", "{'kind':'withdrawn','id':'c','why':'late'}");
+    String why = run("instance why " + id, KEY);
+    assertTrue(why.contains("the signal 'withdrawn' was not used: the instance has ended"), why);
+    assertTrue(why.contains("the signal 'withdrawn' was not used: no running instance"), why);
+    String limited = run("instance why " + id, support);
+    assertTrue(limited.contains("the signal 'withdrawn' was not used"), limited);
   }
 
   @Test

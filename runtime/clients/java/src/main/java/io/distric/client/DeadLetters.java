@@ -203,6 +203,12 @@ public final class DeadLetters {
     return changeRequests(Request.post("/dead-letters/requests/deliver"), ids);
   }
 
+  /** Returns the results that {@link #deliverRequests} would have, and changes nothing. */
+  public List<DeadLetter.Result> previewDelivery(List<String> ids) {
+    return changeRequests(
+        Request.post("/dead-letters/requests/deliver").query("dry_run", true).withoutEffect(), ids);
+  }
+
   /**
    * Removes up to 1000 {@link #requests}.
    *
@@ -215,7 +221,9 @@ public final class DeadLetters {
   private List<DeadLetter.Result> changeRequests(Request request, List<String> ids) {
     List<DeadLetter.Result> results =
         transport.list(request.json(Map.of("ids", ids)), "results", DeadLetter.Result::new);
-    IncompleteException.checkChanges(results);
+    if (!request.isRead()) {
+      IncompleteException.checkChanges(results);
+    }
     return results;
   }
 

@@ -13,10 +13,14 @@ import io.distric.workflow.decide.effects.OwnKeys;
 import io.distric.workflow.decide.effects.WithheldSignals;
 import io.distric.workflow.decide.ending.Scopes;
 import io.distric.workflow.decide.guards.Guards;
+import io.distric.workflow.decide.signals.Redelivery;
+import io.distric.workflow.decide.signals.StartingSignals;
+import io.distric.workflow.decide.starts.StartHeaders;
 import io.distric.workflow.decide.values.SentValues;
 import io.distric.workflow.decide.values.StateScope;
 import io.distric.workflow.decide.values.TaskInputs;
 import io.distric.workflow.outcome.MovePreview;
+import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.outcome.RunningQuery;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.plan.WorkflowLanguage;
@@ -34,6 +38,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,8 +107,12 @@ public final class DryRuns {
         .toList();
   }
 
-  /** Returns the result that a cancellation, a repair or a discard would have at a time. */
+  /** Returns the result that a cancellation, a repair, a discard or a delivery would have. */
   public MovePreview repair(Command repair, long now) {
+    if (repair instanceof Command.DeliverDeadLetter(UUID id)) {
+      StartingSignals starting = new StartingSignals(state, StartHeaders::ofOnlyRun);
+      return new MovePreview(new Redelivery(starting, id).process(this::tryOut), List.of());
+    }
     return new MovePreviews(context, language, state, now, this::ofCancel).of(repair);
   }
 
@@ -126,6 +135,12 @@ public final class DryRuns {
     WithheldSignals.noteEnd(draft);
     OwnKeys.noteEnd(draft);
     return Objects.requireNonNull(draft.finished());
+  }
+
+  private Outcome tryOut(Consumer<Decision> processor) {
+    Decision decision = Decision.trial(context, state.instances);
+    processor.accept(decision);
+    return decision.outcome();
   }
 
   private InstanceDraft draft(InstanceState instance) {

@@ -140,7 +140,8 @@ public final class EntryProcessor {
       case Command.DiscardDeadLetter(UUID id) ->
           decide(d -> DeadLetterProcessor.discard(d, state, id));
       case Command.DeliverDeadLetter(UUID id) ->
-          new Redelivery(new StartingSignals(state, StartHeaders::ofOnlyRun), id).process(runner);
+          new Redelivery(new StartingSignals(state, StartHeaders::ofOnlyRun), id)
+              .process(runner::decide);
       case Command.ResumeDetached resume -> resume(resume);
       case Command.KeepInput keep -> decide(d -> DeadLetterProcessor.keep(d, state, keep));
       case Command.LimitDeadLetters(long max) ->

@@ -135,8 +135,10 @@ final class DeadRequestsTest {
     // given
     signal("pay", "order", Reach.ONE);
     Command deliver = new Command.DeliverDeadLetter(all().getFirst().id());
+    assertRefused(Outcome.Reason.NOT_POSSIBLE, "the business key 'k'", preview(deliver));
     assertRefused(Outcome.Reason.NOT_POSSIBLE, "the business key 'k'", run(deliver));
     rig.send("{'open':'k'}");
+    assertEquals(Outcome.Done.DONE, preview(deliver));
 
     // when
     Outcome outcome = run(deliver);
@@ -154,6 +156,8 @@ final class DeadRequestsTest {
     signal("stop", "order", new Reach(true, Labels.NONE, null));
     assertEquals("cancellation unmatched", shown());
     UUID order = StartRig.instance(rig.send("{'open':'k'}"));
+    assertEquals(Outcome.Done.DONE, preview(new Command.DeliverDeadLetter(all().getFirst().id())));
+    assertEquals("cancellation unmatched", shown());
 
     // when
     run(new Command.DeliverDeadLetter(all().getFirst().id()));
@@ -276,6 +280,10 @@ final class DeadRequestsTest {
 
   private Outcome run(Command command) {
     return rig.world.run(command).outcomes().getFirst();
+  }
+
+  private Outcome preview(Command delivery) {
+    return rig.world.rig.engine.previewRepair(delivery, rig.world.rig.now).outcome();
   }
 
   private List<DeadRequest> all() {

@@ -5,8 +5,10 @@ import io.distric.catalog.folder.CatalogFolder;
 import io.distric.codec.JsonText;
 import io.distric.config.CatalogConfig;
 import io.distric.task.HideableTask;
+import io.distric.verticle.authoring.AssumedSender;
 import io.distric.verticle.facts.FactsReads;
 import io.distric.verticle.facts.FactsSubject;
+import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.route.CatalogGate;
 import io.distric.verticle.route.Routes;
 import io.distric.verticle.running.RunningNamespace;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
@@ -55,6 +58,19 @@ public record CatalogSubject(
   /** Returns the task {@code decision.evaluate}. */
   public static HideableTask task(RunningNamespace namespace) {
     return new DecisionTask(namespace.catalog.reference(), namespace.config.scope().clock());
+  }
+
+  /** Throws the refusal that the active rules would give to a JSON message. Blocks. */
+  public void requireAcceptable(byte[] message, AssumedSender sender) {
+    MessageTrials trials =
+        new MessageTrials(
+            namespace.catalog.reference(),
+            facts,
+            namespace.config,
+            namespace.config.scope().clock());
+    var request =
+        new MessageTrials.Request(message, null, sender, OptionalLong.empty(), null, false);
+    RefusedException.ifPresent(trials.run(request).refusal());
   }
 
   @Override

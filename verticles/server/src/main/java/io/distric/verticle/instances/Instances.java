@@ -26,6 +26,7 @@ import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.RestartChain;
 import io.distric.workflow.RestartLosses;
 import io.distric.workflow.outcome.MoveEffect;
+import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.instance.InstanceIds;
 import io.distric.workflow.state.requests.RequestContent;
 import java.io.IOException;
@@ -283,6 +284,19 @@ public final class Instances {
   public void startSkipped(UUID id, RequestContent.SkippedStart start, Client client) {
     Earlier skipped = new Earlier(id, start.address().workflow(), start.fields());
     var _ = send(skipped, start.input(), ofRestart(start.fields(), client), client);
+  }
+
+  /** Throws the refusal that {@link #startSkipped} would get, and starts nothing. */
+  public void checkSkipped(UUID id, RequestContent.SkippedStart start, Client client) {
+    Earlier skipped = new Earlier(id, start.address().workflow(), start.fields());
+    var _ = send(skipped, start.input(), ofRestart(start.fields(), client).with(TRIAL), client);
+  }
+
+  /** Throws the refusal that the delivery of a signal or a cancellation would get. */
+  public void checkDelivery(int partition, Command.DeliverDeadLetter delivery) {
+    Outcome outcome =
+        queries.previewRepair(partition, delivery, gateway.clock().millis()).outcome();
+    RefusedException.ifPresent(WorkflowMoves.problem(outcome).orElse(null));
   }
 
   /** The instance or the skipped start whose place a new instance takes. */

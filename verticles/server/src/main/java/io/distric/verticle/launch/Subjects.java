@@ -127,7 +127,7 @@ final class Subjects {
             monitoring,
             backup,
             sources,
-            () -> List.of(requestRoutes()),
+            () -> List.of(requestRoutes(catalog)),
             webhooks,
             streams,
             new AccessSubject(namespace),
@@ -142,8 +142,8 @@ final class Subjects {
     api = router(all, catalog.gate());
   }
 
-  private Routes requestRoutes() {
-    InputDelivery inputs = new InputDelivery(namespace, sources);
+  private Routes requestRoutes(CatalogSubject catalog) {
+    InputDelivery inputs = new InputDelivery(namespace, sources, catalog);
     return new RequestRoutes(
         () -> RequestSelection.listsOf(namespace.partitions),
         namespace.reads,

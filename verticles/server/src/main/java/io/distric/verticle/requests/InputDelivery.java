@@ -13,9 +13,12 @@ import io.distric.dsl.expand.EndpointSettings;
 import io.distric.endpoint.EndpointMessage;
 import io.distric.endpoint.EndpointRefusal;
 import io.distric.protocol.InboundMessage;
+import io.distric.verticle.authoring.AssumedSender;
+import io.distric.verticle.catalog.CatalogSubject;
 import io.distric.verticle.refusal.RefusedException;
 import io.distric.verticle.running.RunningNamespace;
 import io.distric.verticle.sources.SourceSubject;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -24,7 +27,8 @@ import java.util.UUID;
  * Passes input from the dead letters to the current rules, as a message of its source or endpoint.
  * Thread-safe; it blocks.
  */
-public record InputDelivery(RunningNamespace namespace, SourceSubject sources) {
+public record InputDelivery(
+    RunningNamespace namespace, SourceSubject sources, CatalogSubject catalog) {
 
   private static final TaggedFields MARK =
       TaggedFields.NONE.with(TaggedFields.Field.DELIVERED_AGAIN, "");
@@ -35,10 +39,7 @@ public record InputDelivery(RunningNamespace namespace, SourceSubject sources) {
    * @throws RefusedException if it is still invalid
    */
   void deliver(UUID id, InvalidInput input) {
-    byte[] content = input.content();
-    if (content == null) {
-      throw impossible("dead letter " + id + " has no content; discard it");
-    }
+    byte[] content = content(id, input);
     if (input.client().startsWith(Sender.ENDPOINT_PREFIX)) {
       var _ =
           namespace.gateway.accept(
@@ -46,6 +47,24 @@ public record InputDelivery(RunningNamespace namespace, SourceSubject sources) {
     } else if (sources.takeAgain(input, content, MARK) instanceof Problem problem) {
       throw new RefusedException(problem);
     }
+  }
+
+  /** Throws the refusal that an input would get. It reads no record of a source. */
+  void check(UUID id, InvalidInput input) {
+    byte[] content = content(id, input);
+    if (input.client().startsWith(Sender.ENDPOINT_PREFIX)) {
+      Endpoint endpoint = endpoint(input.client());
+      var _ = message(endpoint, input, content);
+      catalog.requireAcceptable(content, new AssumedSender(endpoint.name(), List.of(), false));
+    }
+  }
+
+  private static byte[] content(UUID id, InvalidInput input) {
+    byte[] content = input.content();
+    if (content == null) {
+      throw impossible("dead letter " + id + " has no content; discard it");
+    }
+    return content;
   }
 
   private InboundMessage ofEndpoint(UUID id, InvalidInput input, byte[] content) {
@@ -75,16 +94,16 @@ public record InputDelivery(RunningNamespace namespace, SourceSubject sources) {
   }
 
   private Endpoint endpoint(String client) {
-    var catalog = namespace.activeCatalog();
+    var active = namespace.activeCatalog();
     Endpoint endpoint =
-        catalog.model().endpoints().stream()
+        active.model().endpoints().stream()
             .filter(it -> EndpointClients.name(it.name()).equals(client))
             .map(EndpointSettings::of)
             .findFirst()
             .orElseThrow(
                 () -> impossible("the catalog has no endpoint " + client + "; apply it again"));
     for (String role : endpoint.roles()) {
-      if (!namespace.config.ingest().allowsEndpointRole(role, catalog.upgraded())) {
+      if (!namespace.config.ingest().allowsEndpointRole(role, active.upgraded())) {
         throw impossible(
             "endpoint '%s' has the role '%s', which ingest.endpointRoles does not list"
                 .formatted(endpoint.name(), role));

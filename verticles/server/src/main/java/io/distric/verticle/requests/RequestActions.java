@@ -103,6 +103,30 @@ public record RequestActions(PartitionGateway gateway, Instances instances, Inpu
     }
   }
 
+  /** Returns for each id the refusal that it would get alone, or an empty value. */
+  Map<UUID, Optional<Problem>> preview(RequestSelection selection, Set<UUID> ids, Client client) {
+    Map<UUID, Optional<Problem>> results = new LinkedHashMap<>();
+    for (UUID id : new TreeSet<>(ids)) {
+      try {
+        check(require(selection, id), client);
+        results.put(id, Optional.empty());
+      } catch (RefusedException refused) {
+        results.put(id, Optional.of(refused.problem()));
+      }
+    }
+    return results;
+  }
+
+  private void check(DeadRequest request, Client client) {
+    UUID id = request.id();
+    switch (request.content()) {
+      case RequestContent.LostSignal _, RequestContent.Unlisted _ ->
+          instances.checkDelivery(request.partition(), new Command.DeliverDeadLetter(id));
+      case RequestContent.SkippedStart start -> instances.checkSkipped(id, start, client);
+      case RequestContent.Invalid(InvalidInput input) -> inputs.check(id, input);
+    }
+  }
+
   private void remove(DeadRequest delivered) {
     Command discard = new Command.DiscardDeadLetter(delivered.id());
     RefusedException.ifPresent(

@@ -78,6 +78,7 @@ public record RequestRoutes(
   }
 
   private void change(Call call, boolean delivers) {
+    boolean dryRun = delivers && Parameters.flag(call.request(), "dry_run");
     JsonBody.read(
         call,
         BODY_BYTES_MAX,
@@ -86,22 +87,26 @@ public record RequestRoutes(
         body -> {
           Set<UUID> ids = body.ids("ids");
           RefusedException.ifPresent(actions.gateway().catchUp().join().orElse(null));
+          if (dryRun) {
+            AuditedActions.describe(call, List.of("done: dry run: deliver dead letters"));
+            return write(actions.preview(selection(call), ids, call.client()), "possible");
+          }
           Map<UUID, Optional<Problem>> results =
               delivers
                   ? actions.deliver(selection(call), ids, call.client())
                   : actions.discard(selection(call), ids);
           AuditedActions.describe(
               call, (delivers ? "deliver" : "discard") + " dead letters", results);
-          return write(results);
+          return write(results, "done");
         });
   }
 
-  private JsonText write(Map<UUID, Optional<Problem>> results) {
+  private JsonText write(Map<UUID, Optional<Problem>> results, String success) {
     JsonText out = new JsonText(1024).object().name("results").list();
     results.forEach(
         (id, refusal) -> {
           out.object().name("id").id(id);
-          out.name("status").text(refusal.isEmpty() ? "done" : "refused");
+          out.name("status").text(refusal.isEmpty() ? success : "refused");
           refusal.ifPresent(
               problem -> {
                 out.name("error").object().name("code").text(problem.code());

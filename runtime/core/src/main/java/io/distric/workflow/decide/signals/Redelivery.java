@@ -4,7 +4,6 @@ import io.distric.api.SignalReceipt;
 import io.distric.api.SignalStatus;
 import io.distric.command.EngineFeature;
 import io.distric.protocol.OnceTimes;
-import io.distric.workflow.decide.draft.Decider;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.EngineState;
@@ -20,6 +19,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Delivers a signal or a cancellation from the dead letters, in the name of its first sender. It
@@ -41,7 +42,8 @@ public final class Redelivery {
     this.id = id;
   }
 
-  public Outcome process(Decider decider) {
+  /** Decides with a function that applies or only tries each decision, and returns its outcome. */
+  public Outcome process(Function<Consumer<Decision>, Outcome> decider) {
     DeadRequest request = state.deadRequests.all().get(id);
     if (request == null) {
       return new Outcome.Rejection(
@@ -57,11 +59,11 @@ public final class Redelivery {
     if (open.isEmpty()) {
       return lost.routed().signal().start() == null || lost.routed().key() == null
           ? impossible(noReceiver(lost))
-          : decider.decide(decision -> start(decision, lost));
+          : decider.apply(decision -> start(decision, lost));
     }
     return lost.reach().cancels()
         ? cancelAll(open, lost, decider)
-        : decider.decide(decision -> deliver(decision, open, lost));
+        : decider.apply(decision -> deliver(decision, open, lost));
   }
 
   /** Returns the instance that the signal names, or its restart, or else those with its key. */
@@ -121,13 +123,14 @@ public final class Redelivery {
   }
 
   /** Returns the last refusal. After one, the cancellation stays in the list. */
-  private Outcome cancelAll(List<InstanceState> open, LostSignal lost, Decider decider) {
+  private Outcome cancelAll(
+      List<InstanceState> open, LostSignal lost, Function<Consumer<Decision>, Outcome> decider) {
     Outcome outcome = Outcome.Done.DONE;
     for (InstanceState instance : open) {
-      Outcome own = decider.decide(decision -> cancel(decision, instance.header.id(), lost));
+      Outcome own = decider.apply(decision -> cancel(decision, instance.header.id(), lost));
       outcome = own instanceof Outcome.Rejection ? own : outcome;
     }
-    return outcome instanceof Outcome.Rejection ? outcome : decider.decide(this::remove);
+    return outcome instanceof Outcome.Rejection ? outcome : decider.apply(this::remove);
   }
 
   private void cancel(Decision decision, UUID receiver, LostSignal lost) {

@@ -244,13 +244,14 @@ public final class DeadLetterCommand implements CliCommand {
     if (selected.isEmpty()) {
       requests.terminal().printError("no dead letter matches; see 'distric dead-letter list'");
     }
-    if (dryRun) {
+    if (dryRun && verb == Verb.discard) {
       selected.forEach(requests::printWhole);
       return ExitCode.OK;
     }
     boolean refused = false;
     for (List<String> some : batches(selected)) {
-      refused |= requests.change(some, verb == Verb.redrive);
+      refused |=
+          dryRun ? requests.previewDelivery(some) : requests.change(some, verb == Verb.redrive);
       keepRate(some);
     }
     return refused ? ExitCode.FAILED : ExitCode.OK;

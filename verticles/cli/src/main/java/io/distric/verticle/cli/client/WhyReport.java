@@ -3,7 +3,10 @@ package io.distric.verticle.cli.client;
 import io.distric.access.VisibleText;
 import io.distric.client.Client;
 import io.distric.client.Cluster;
+import io.distric.client.DeadLetters;
 import io.distric.client.DistricException;
+import io.distric.client.ProblemException;
+import io.distric.client.model.DeadLetter;
 import io.distric.dsl.task.UnclearAnswers;
 import io.distric.verticle.cli.session.AnswerJson;
 import io.distric.verticle.cli.session.ItemList;
@@ -25,6 +28,10 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
 
   private static final String STEP = "task_definition_id";
   private static final String FAULTS = "condition_faults";
+  private static final String INSTANCE = "workflow_instance_id";
+  private static final String UNUSED = "unused_requests";
+  private static final int UNUSED_MAX = 20;
+  private static final Set<Integer> NOT_READABLE = Set.of(403, 404);
 
   /** Includes the tasks of loops and child workflows. */
   void printInstance(JsonObject instance) {
@@ -33,6 +40,10 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
     tasks.addAll(nested.tasks("tasks"));
     List<JsonObject> past = objects(instance, "past_attempts");
     past.addAll(nested.tasks("past_attempts"));
+    List<JsonObject> unused = unusedRequests(instance);
+    if (!unused.isEmpty()) {
+      instance.put(UNUSED, new JsonArray(unused));
+    }
     print(instance, instance, tasks, past, faults(instance, nested));
     if (!output.json() && !nested.instances().isEmpty()) {
       terminal.print("");
@@ -40,6 +51,47 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
           .print(terminal, output, new JsonArray(nested.instances()));
     }
     nested.incomplete().forEach(command -> terminal.err().println("for more, run " + command));
+  }
+
+  /** Returns the newest dead letters that an ended instance has left, or that missed its key. */
+  private List<JsonObject> unusedRequests(JsonObject instance) {
+    if (instance.getValue("completed_at") == null) {
+      return List.of();
+    }
+    String key = instance.getString("business_key");
+    var ofWorkflow = new DeadLetters.Filter(instance.getString("workflow_id"), null, null);
+    var own = requests(DeadLetters.Filter.ALL.where(INSTANCE, instance.getString(INSTANCE)));
+    List<DeadLetter.Request> ofKey =
+        key == null ? List.of() : requests(ofWorkflow.businessKey(key));
+    return Stream.concat(own.stream(), ofKey.stream().filter(it -> it.instanceId().isEmpty()))
+        .map(AnswerJson::of)
+        .toList();
+  }
+
+  private List<DeadLetter.Request> requests(DeadLetters.Filter filter) {
+    try {
+      return client.deadLetters().requests(filter).pageSize(UNUSED_MAX).page().items();
+    } catch (ProblemException refused) {
+      // A client can read its own instance, but no dead letters. An older node has none.
+      if (NOT_READABLE.contains(refused.status())) {
+        return List.of();
+      }
+      throw refused;
+    }
+  }
+
+  private void printUnused(JsonObject instance) {
+    for (JsonObject request : objects(instance, UNUSED)) {
+      String name = request.containsKey("signal") ? " '" + request.getString("signal") + "'" : "";
+      terminal.print(
+          VisibleText.of(
+              "the %s%s was not used: %s; see 'distric dead-letter show %s'"
+                  .formatted(
+                      request.getString("kind"),
+                      name,
+                      request.getJsonObject("error").getString("message"),
+                      request.getString("id"))));
+    }
   }
 
   /** An instance has the faults of the elements and rounds that have ended, without their paths. */
@@ -106,6 +158,7 @@ record WhyReport(Terminal terminal, OutputOption output, Client client) {
     printWaiting(terminal, withoutLaterSteps(new JsonArray(tasks), item));
     printNestedWaits(terminal, item);
     printWaitingSignals(terminal, instance);
+    printUnused(instance);
     late.ifPresent(terminal::print);
     tasks.forEach(task -> printUnclear(instance, task, past));
     for (JsonObject fault : faults) {

@@ -63,6 +63,15 @@ public record DeadRequestVerbs(DeadLetters letters, Terminal terminal, OutputOpt
     } catch (IncompleteException incomplete) {
       results = incomplete.items(DeadLetter.Result::new);
     }
+    return print(results);
+  }
+
+  /** Prints the results that a delivery would have. Returns whether one would be refused. */
+  public boolean previewDelivery(List<String> ids) {
+    return print(letters.previewDelivery(ids));
+  }
+
+  private boolean print(List<DeadLetter.Result> results) {
     for (DeadLetter.Result result : results) {
       String why = result.error().map(error -> ": " + error.message()).orElse("");
       terminal.print(
