@@ -3,7 +3,7 @@ import { api, type Schema } from '../shell/api.ts';
 import { POLL_MILLIS, useLoad } from '../shell/load.ts';
 import { href, navigate } from '../shell/router.ts';
 import { may } from '../shell/session.ts';
-import { formatCount, formatTimesIn, Time } from '../ui/format.tsx';
+import { formatCount, Time } from '../ui/format.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import { pageOf, requestPath, requestsLink, titleOf } from './requests.ts';
 
@@ -30,7 +30,7 @@ export function RequestCauses({ causes, filter }: { causes: readonly Cause[]; fi
   );
   const columns: Column<Cause>[] = [
     { title: 'Cause', width: 240, phone: 0, cell: name },
-    { title: 'One of the reasons', cell: (it) => formatTimesIn(it.message) },
+    { title: 'One of the reasons', cell: (it) => it.message },
     { title: 'Requests', width: 90, phone: 80, right: true, cell: (it) => formatCount(it.count) },
     { title: 'First', width: 166, phone: 96, cell: (it) => <Time at={it.first_failed_at} /> },
     { title: 'Last', width: 166, cell: (it) => <Time at={it.last_failed_at} /> },
@@ -67,7 +67,7 @@ export function UnusedRequests({ instance }: { instance: Schema<'Instance'> }) {
             <a class="underlined" href={href(requestPath(it))}>
               {titleOf(it)}
             </a>
-            , <Time at={it.failed_at} />: {formatTimesIn(it.error.message)}
+            , <Time at={it.failed_at} />: {it.error.message}
           </li>
         ))}
       </ul>

@@ -7,7 +7,7 @@ import { useUnsavedChanges } from '../shell/unsaved.ts';
 import { Button } from '../ui/controls.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { Loaded, Problem } from '../ui/feedback.tsx';
-import { formatCount, formatTimesIn } from '../ui/format.tsx';
+import { formatCount } from '../ui/format.tsx';
 import { Table, type Column } from '../ui/table.tsx';
 import { pageOf, requestPath, titleOf, type DeadRequest, type RequestFilter } from './requests.ts';
 
@@ -33,7 +33,7 @@ const BATCH_MAX = 200;
 const COLUMNS: Column<Result>[] = [
   { title: 'Request', width: 180, cell: (it) => <a href={href(requestPath(it))}>{titleOf(it)}</a> },
   { title: 'Business key', width: 160, cell: (it) => it.business_key },
-  { title: 'Refusal', cell: (it) => formatTimesIn(it.refusal ?? '') },
+  { title: 'Refusal', cell: (it) => it.refusal },
 ];
 
 const targetOf = ({ id, kind, signal, business_key, deliverable }: DeadRequest): Target => ({ id, kind, signal, business_key, deliverable });

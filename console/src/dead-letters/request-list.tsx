@@ -8,7 +8,7 @@ import { may } from '../shell/session.ts';
 import { Button, Choice } from '../ui/controls.tsx';
 import { Empty, Loaded } from '../ui/feedback.tsx';
 import { ClearFilters, FilterFields, parametersOf } from '../ui/filters.tsx';
-import { formatCount, formatTimesIn, Time } from '../ui/format.tsx';
+import { formatCount, Time } from '../ui/format.tsx';
 import { Page } from '../ui/page.tsx';
 import { useSelection } from '../ui/selection.tsx';
 import { Table, widthFor, type Column } from '../ui/table.tsx';
@@ -20,7 +20,8 @@ const TEXTS = { business_key: 'Business key', workflow: 'Workflow', signal: 'Sig
 const FURTHER = { error_code: 'Code', rule: 'Rule', client: 'Sender', workflow_instance_id: 'Instance' };
 const FILTERS = ['kind', ...Object.keys({ ...TEXTS, ...FURTHER })];
 
-function previewOf({ payload, text, size }: DeadRequest): string {
+function previewOf({ payload, text, size, unlisted }: DeadRequest): string {
+  if (unlisted) return `${formatCount(unlisted, 'request')}, only counted`;
   if (payload !== undefined) return stringify(payload);
   return text ?? (size ? formatCount(size, 'byte') : '');
 }
@@ -32,7 +33,7 @@ function columnsFor(rows: readonly DeadRequest[]): Column<DeadRequest>[] {
     { title: 'Workflow', width: 110, cell: (it) => it.workflow_id },
     { title: 'Key or origin', width, phone: 0, cell: (it) => it.business_key ?? it.origin ?? <Labels of={it.labels} /> },
     { title: 'Content', cell: previewOf },
-    { title: 'Reason', cell: (it) => formatTimesIn(it.error.message) },
+    { title: 'Reason', cell: (it) => it.error.message },
     { title: 'Time', width: 156, phone: 150, cell: (it) => <Time at={it.failed_at} /> },
   ];
 }

@@ -9,7 +9,7 @@ import { dataHidden, may } from '../shell/session.ts';
 import { Button } from '../ui/controls.tsx';
 import { describeEndReason } from '../ui/end-reason.tsx';
 import { Empty, Hidden, Loaded } from '../ui/feedback.tsx';
-import { formatTimesIn, Time } from '../ui/format.tsx';
+import { formatCount, formatTimesIn, Time } from '../ui/format.tsx';
 import { Code, Json } from '../ui/json.tsx';
 import { Card, Facts, Page } from '../ui/page.tsx';
 import { Status } from '../ui/status.tsx';
@@ -78,6 +78,7 @@ function Details({ request }: { request: DeadRequest }) {
     Time: <Time at={failed_at} />,
     Sender: client && <Who of={client} />,
     Origin: request.origin,
+    'Only counted': request.unlisted !== undefined && formatCount(request.unlisted, 'request'),
     Workflow: workflow && <a href={href(['workflows', workflow])}>{workflow}</a>,
     'Business key': request.business_key,
     Labels: request.labels && <Labels of={request.labels} />,
@@ -89,7 +90,7 @@ function Details({ request }: { request: DeadRequest }) {
     <>
       <Facts across of={facts} />
       <p class="callout bad">
-        <strong>{error.code}:</strong> {formatTimesIn(error.message)}
+        <strong>{error.code}:</strong> {error.message}
       </p>
       {!request.deliverable && (
         <p class="callout neutral">
