@@ -2,9 +2,11 @@ package io.distric.qa.workers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.client.Client;
+import io.distric.client.IncompleteException;
 import io.distric.client.InstanceHandle;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
@@ -165,7 +167,7 @@ final class CommandTasksTest {
     InstanceHandle next = client.run("alone", Map.of("limit", "1m"));
 
     // when
-    var _ = hanging.cancel(null);
+    assertThrows(IncompleteException.class, () -> hanging.cancel(null));
 
     // then
     assertEquals(Map.of("said", "alone"), next.result(WAIT));
