@@ -189,7 +189,7 @@ def test_should_keep_the_lease_and_stop_while_a_task_holds_the_interpreter(
 
         wait_until(lambda: endless.get()["tasks"][0]["status"] != "running")
         assert process.wait(SECONDS_MAX) == -signal.SIGKILL
-        endless.cancel()
+        endless.accept_effects().cancel(now=True)
 
 
 def test_should_send_no_heartbeats_while_the_process_is_stopped(node, variables):

@@ -111,7 +111,7 @@ final class LiveLogsTest {
       assertEquals(ExitCode.OK, console.run("task list --worker lister" + url()));
       assertEquals(4, console.out().lines().count(), console.out());
       assertEquals(List.of(), client(0).workers().tasks("other").page().items());
-      var _ = loop.cancel(null);
+      var _ = loop.acceptEffects().cancelNow(null);
     }
   }
 
@@ -188,7 +188,7 @@ final class LiveLogsTest {
       LocalCluster.await("the loss", () -> !client.instances().task(task).pastAttempts().isEmpty());
       Task lost = client.instances().task(task);
       assertEquals(List.of("token ***", "last words"), texts(lost.pastAttempts().getFirst().log()));
-      var _ = client.instance(lost.instanceId()).cancel(null);
+      var _ = client.instance(lost.instanceId()).acceptEffects().cancelNow(null);
     }
   }
 
