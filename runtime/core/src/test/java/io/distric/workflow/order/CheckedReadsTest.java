@@ -1,6 +1,7 @@
 package io.distric.workflow.order;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.api.Event;
@@ -65,6 +66,22 @@ final class CheckedReadsTest {
       }
     }
     assertTrue(reads > workflows * 3, reads + " reads have run");
+  }
+
+  @Test
+  void shouldKnowThatAWaitThatHasTimedOutLeavesTheValuesOfItsBlock() {
+    // given
+    String text =
+        """
+        workflow main {
+          steps { wait w: signal("go") with { timeout: 1s } while { task a: x.y {} } }
+          on failure { if a.result is present { task read: x.y { v: READ } } }
+        }
+        """;
+
+    // then
+    assertTrue(isAccepted(text.replace("READ", "a.result.ok")));
+    assertFalse(isAccepted(text.replace("READ", "w.result.ok")));
   }
 
   /** Returns a workflow with gaps. Its conditions read steps too, so the checker can refuse it. */

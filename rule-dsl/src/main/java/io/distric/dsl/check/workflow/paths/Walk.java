@@ -77,12 +77,18 @@ final class Walk {
     checkUndos(workflow.body(), Flow.undoesOnFailure(workflow) ? all : facts.choices.none());
   }
 
-  /** A loop or block that the failure has ended leaves no values. */
+  /**
+   * A loop or block that the failure has ended leaves no values. A wait that has timed out has
+   * ended its block itself.
+   */
   private void onFailure(List<Step> steps, Runs failing) {
     for (Step step : Step.all(workflow.body())) {
       Ending ending = facts.step(step.id()).orElse(null);
       if (ending != null && (step instanceof Step.Wait || step instanceof Step.Repeat)) {
-        Runs readable = step instanceof Step.Wait ? ending.completed() : ending.result();
+        Runs readable =
+            step instanceof Step.Wait
+                ? ending.completed().or(ending.failed().some())
+                : ending.result();
         step.inside().forEach(it -> facts.leave(it, readable.or(failing.others())));
       }
     }
