@@ -6,9 +6,9 @@ import io.distric.api.Receipt;
 import io.distric.api.Reply;
 import io.distric.command.RefusedRecord;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -139,14 +139,18 @@ public final class MemoryNode implements SourceNode {
     records.forEach(record -> bytesMax = Math.max(bytesMax, record.content().length));
     batchBytesMax =
         Math.max(batchBytesMax, records.stream().mapToLong(it -> it.content().length).sum());
+    List<SourceRecord> valid = records.stream().filter(it -> it.fault() == null).toList();
     if (FULL.equals(next)) {
-      attempts.add(records.stream().map(MemoryNode::text).toList());
+      attempts.add(valid.stream().map(MemoryNode::text).toList());
     } else {
-      taken.addAll(records);
+      taken.addAll(valid);
     }
     return next == null
         ? new CompletableFuture<>()
-        : CompletableFuture.completedFuture(Collections.nCopies(records.size(), next));
+        : CompletableFuture.completedFuture(
+            records.stream()
+                .map(it -> Objects.<Reply>requireNonNullElse(it.fault(), next))
+                .toList());
   }
 
   @Override

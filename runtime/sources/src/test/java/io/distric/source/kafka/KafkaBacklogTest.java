@@ -105,6 +105,7 @@ final class KafkaBacklogTest {
   void shouldMoveThePositionWhileLaterStartsStillWait() throws Exception {
     // given
     Map<String, String> config = create("steady");
+    List<String> invalid = List.of("kafka/steady/0 4 DC-1001", "kafka/steady/0 6 DC-1001");
     try (ReadingNode node = new ReadingNode(dir, RULES, config)) {
       send("steady", "placed", 1, 2, 3, 4);
       await(node, () -> node.state().contains(LIMIT));
@@ -115,14 +116,16 @@ final class KafkaBacklogTest {
       // when
       send("steady", "shipped", 1);
 
-      // then: only the invalid record before the waiting start is stored
-      await(node, () -> !node.refused().isEmpty());
-      assertEquals(List.of("kafka/steady/0 4 DC-1001"), node.refused());
+      // then
+      await(node, () -> node.refused().equals(invalid));
       await(node, () -> node.metric("distric_source_lag") == 3);
     }
+
+    // and: the invalid record behind the waiting start is read again, but listed once
     try (ReadingNode node = new ReadingNode(dir, RULES, config)) {
       send("steady", "shipped", 2);
-      await(node, () -> node.refused().size() == 2 && node.instances().size() == 5);
+      await(node, () -> node.instances().size() == 5 && node.metric("distric_source_lag") == 0);
+      assertEquals(invalid, node.refused());
     }
   }
 
