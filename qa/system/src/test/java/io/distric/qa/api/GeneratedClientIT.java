@@ -55,7 +55,7 @@ final class GeneratedClientIT {
               new WorkApi(client)
                   .listInstances(
                       "completed", "greet", 1, null, null, null, null, null, null, null, null, null,
-                      null, null, null, null, null, null, null, null, null, null, null, null);
+                      null, null, null, null, null, null, null, null, null, null, null, null, null);
           System.out.println(page.getInstances().get(0).getTasks().get(0).getResult());
           try {
             new CatalogApi(client).getRule("none");
