@@ -66,8 +66,8 @@ final class SmallHeapIT {
       // then
       try (NodeProcess node = startAsAdvised(refusal, data, rules)) {
         await("a repeated message is answered", () -> isReplied(node, batch(KEYS - BATCH)));
-        await("the lower limit applies", () -> gauge(node, "limit_bytes") == gauge(node, "bytes"));
-        assertEquals(KEYS, gauge(node, "keys"));
+        await("the lower limit applies", () -> hasOwnLimit(node));
+        assertEquals(KEYS, gauge(node, "window_keys "));
         assertEquals(0, node.terminate());
       }
     }
@@ -115,12 +115,18 @@ final class SmallHeapIT {
     return Pattern.compile("\"replied\"").matcher(receipts).results().count() == BATCH;
   }
 
-  private double gauge(NodeProcess node, String ofWindows) throws Exception {
+  /** The advised heap can be so large that its default limit is above the data. */
+  private boolean hasOwnLimit(NodeProcess node) throws Exception {
+    double configured = gauge(node, "stored_limit_bytes.*facts.windowBytesMax");
+    return gauge(node, "window_limit_bytes ") == Math.max(configured, gauge(node, "window_bytes "));
+  }
+
+  private double gauge(NodeProcess node, String pattern) throws Exception {
     HttpRequest request = HttpRequest.newBuilder(URI.create(node.url() + "/metrics")).build();
     return http.send(request, BodyHandlers.ofLines())
         .body()
-        .filter(line -> line.startsWith("distric_window_" + ofWindows + " "))
-        .mapToDouble(line -> Double.parseDouble(line.substring(line.indexOf(' ') + 1)))
+        .filter(line -> line.matches("distric_" + pattern + ".*"))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
         .sum();
   }
 }
