@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Repeats each start of a workflow with {@code once} through other nodes, routes and partition
- * keys, while each coordinator is killed in turn.
+ * keys, while each coordinator is killed in turn. The first two copies are sent at the same time.
  */
 @Tag("all")
 final class OnceFailoverIT {
@@ -154,15 +154,21 @@ final class OnceFailoverIT {
   }
 
   private void sendCopies(ClusterProcesses cluster, int order) {
+    CompletableFuture<Receipt> twin =
+        CompletableFuture.supplyAsync(() -> start(cluster, order, 1), Thread::startVirtualThread);
     firsts.put(order, start(cluster, order, 0));
-    for (int copy = 1; copy < Route.values().length; copy++) {
+    compare(order, 1, twin.join());
+    for (int copy = 2; copy < Route.values().length; copy++) {
       repeat(cluster, order, copy);
     }
   }
 
   private void repeat(ClusterProcesses cluster, int order, int copy) {
+    compare(order, copy, start(cluster, order, copy));
+  }
+
+  private void compare(int order, int copy, Receipt again) {
     Receipt first = Objects.requireNonNull(firsts.get(order));
-    Receipt again = start(cluster, order, copy);
     assertEquals(first.instance, again.instance, "copy " + copy + " of order " + order);
     if (!again.partition.equals(first.partition)) {
       skippedElsewhere.incrementAndGet();
