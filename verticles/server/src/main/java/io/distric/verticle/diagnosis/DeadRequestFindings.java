@@ -77,7 +77,7 @@ final class DeadRequestFindings {
     String what =
         use >= 1
             ? "invalid input fills coordinate.deadInputBytesMax; further input is not confirmed,"
-                  + " and its brokers and webhooks wait"
+                + " and its brokers and webhooks wait"
             : "invalid input takes at least 80 % of coordinate.deadInputBytesMax; at 100 % its"
                 + " brokers and webhooks wait";
     String advice = advice(first) + "; or raise " + first.toRaise("coordinate.deadInputBytesMax");
