@@ -171,7 +171,7 @@ public final class Metrics {
   /** Gauge: the used part of {@code coordinate.deadInputBytesMax}; 1 is the limit. */
   public static final String DEAD_INPUT_RATIO = "distric.dead.input.ratio";
 
-  /** Gauge: unused signals that were only counted, by tags {@link #WORKFLOW} and {@code rule}. */
+  /** Gauge: unused requests that were only counted, by tags {@link #WORKFLOW} and {@code rule}. */
   public static final String SIGNALS_UNLISTED = "distric.signals.unlisted";
 
   /** Gauge: bytes with which the dead letters count for their limit. */
