@@ -99,7 +99,8 @@ final class LargePeerMessagesTest {
     // then
     assertEquals(ITEMS, batch.messages().size());
     assertArrayEquals(item, batch.messages().getLast().payload());
-    assertTrue(replies.replies().equals(await(answered).replies()));
+    List<Reply> got = await(answered).replies();
+    assertTrue(replies.replies().equals(got), () -> "%d replies: %.300s".formatted(got.size(), got));
   }
 
   @Test
