@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends each kind of message between two coordinators with more bytes than a stream accepts. */
-@Tag("slow")
+@Tag("all")
 final class LargePeerMessagesTest {
 
   private static final int ITEMS = 65;
@@ -100,7 +100,8 @@ final class LargePeerMessagesTest {
     assertEquals(ITEMS, batch.messages().size());
     assertArrayEquals(item, batch.messages().getLast().payload());
     List<Reply> got = await(answered).replies();
-    assertTrue(replies.replies().equals(got), () -> "%d replies: %.300s".formatted(got.size(), got));
+    assertTrue(
+        replies.replies().equals(got), () -> "%d replies: %.300s".formatted(got.size(), got));
   }
 
   @Test
