@@ -49,7 +49,7 @@ export const INDEX_OPTIONS = {
 /** Guides come before the reference, and both before the pages for contributors. */
 function weight({ address }) {
   if (!address.startsWith('docs/') || /^docs\/(internals\/|index\.html)/.test(address)) return 0.4;
-  return address.startsWith('docs/reference/') ? 0.8 : 1;
+  return /^docs\/(reference|lists)\//.test(address) ? 0.8 : 1;
 }
 
 /** Returns the best sections for words or a whole question. Tolerates typing errors if nothing else is found. */

@@ -41,7 +41,7 @@ backup:
   # For a folder: a claim with the mode ReadWriteMany, which all coordinators mount at /backups.
   claim: ""
 
-# Configuration keys of all nodes, as in docs/reference/configuration.md. Those of `coordinators.config` and
+# Configuration keys of all nodes, as in docs/lists/configuration.md. Those of `coordinators.config` and
 # `workers.config` take precedence.
 config: {}
 

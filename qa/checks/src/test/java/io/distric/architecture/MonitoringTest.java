@@ -19,7 +19,7 @@ final class MonitoringTest {
   @Test
   void shouldUseOnlyMetricsThatExist() throws IOException {
     // given
-    String reference = text("docs/reference/metrics.md");
+    String reference = text("docs/lists/metrics.md");
 
     // when
     Set<String> used =

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that the reference and the actions follow the table of clauses. */
 final class ClauseTest {
 
-  private static final Path REFERENCE = Path.of("../docs/reference/clauses.md");
+  private static final Path REFERENCE = Path.of("../docs/lists/clauses.md");
 
   @Test
   void shouldKeepEachActionInAllFormats() {

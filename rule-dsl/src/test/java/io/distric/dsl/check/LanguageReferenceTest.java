@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class LanguageReferenceTest {
 
-  private static final Path REFERENCE = Path.of("../docs/reference/language.md");
+  private static final Path REFERENCE = Path.of("../docs/lists/language.md");
 
   @Test
   void shouldMatchTheReferenceInTheDocumentation() throws IOException {

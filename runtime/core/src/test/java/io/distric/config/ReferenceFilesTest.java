@@ -53,7 +53,7 @@ class ReferenceFilesTest {
 
   @Test
   void shouldKeepTheDocumentUpToDate() throws IOException {
-    assertUpToDate("docs/reference/configuration.md", new ReferenceFiles(root).markdown());
+    assertUpToDate("docs/lists/configuration.md", new ReferenceFiles(root).markdown());
   }
 
   @Test

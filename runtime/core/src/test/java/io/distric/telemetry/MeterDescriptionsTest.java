@@ -24,7 +24,7 @@ class MeterDescriptionsTest {
   private static final Path SOURCE = Path.of("src/main/java/io/distric/telemetry/Metrics.java");
   private static final Path SENTENCES =
       Path.of("src/main/resources/io/distric/telemetry/metrics.properties");
-  private static final Path REFERENCE = Path.of("../../docs/reference/metrics.md");
+  private static final Path REFERENCE = Path.of("../../docs/lists/metrics.md");
   private static final Pattern CONSTANT =
       Pattern.compile(
           "/\\*\\*\\s+(?<kind>Counter|Gauge|Timer|Summary): (?<text>[^/]*?)\\s*\\*/\\s+public"

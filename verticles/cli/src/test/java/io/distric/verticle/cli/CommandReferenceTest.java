@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Generates {@code docs/reference/commands.md} from the help texts of the commands. */
+/** Generates {@code docs/lists/commands.md} from the help texts of the commands. */
 final class CommandReferenceTest {
 
   private static final String HEAD =

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Generates {@code docs/reference/errors.md} from {@link ProblemCode}. */
+/** Generates {@code docs/lists/errors.md} from {@link ProblemCode}. */
 final class ErrorReferenceTest {
 
   private static final String HEAD =
@@ -23,7 +23,7 @@ final class ErrorReferenceTest {
       Each error of the API or of a command has a code, whose meaning never changes. `distric help CODE` prints
       the same text. [The HTTP API](../connect/http-api.md#errors) shows the form of an error, and says which requests to repeat.
       Mistakes in rule files have codes such as `R204`, which `distric help` also explains. The errors of tasks are in
-      [built-in tasks](tasks.md).
+      [built-in tasks](../reference/tasks.md).
 
       `ErrorReferenceTest` generates this page.
       """;

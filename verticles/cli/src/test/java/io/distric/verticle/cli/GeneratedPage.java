@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A page in {@code docs/reference} that a test generates from the code. */
+/** A page in {@code docs/lists} that a test generates from the code. */
 final class GeneratedPage {
 
   /** Code between backticks, or a character that Markdown would interpret outside of code. */
@@ -18,14 +18,14 @@ final class GeneratedPage {
 
   /** Compares the page with the text. With {@code -Ddistric.update=true}, writes it first. */
   static void assertUpToDate(String name, String text) throws IOException {
-    Path page = Path.of("../../docs/reference", name);
+    Path page = Path.of("../../docs/lists", name);
     if (System.getProperty("distric.update") != null) {
       Files.writeString(page, text);
     }
     assertEquals(
         text,
         Files.exists(page) ? Files.readString(page) : "",
-        "docs/reference/" + name + " is stale: run this test with -Ddistric.update=true");
+        "docs/lists/" + name + " is stale: run this test with -Ddistric.update=true");
   }
 
   /** Returns a text for terminals as Markdown. */

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Generates {@code docs/reference/routes.md} from {@code openapi.json}. */
+/** Generates {@code docs/lists/routes.md} from {@code openapi.json}. */
 final class RouteReferenceTest {
 
   private static final Path OPENAPI =
@@ -29,7 +29,7 @@ final class RouteReferenceTest {
       # Routes of the HTTP API
 
       `GET /api/v1/openapi.json` has the meaning of each parameter, and the fields of bodies and answers. For examples, see
-      [Send messages over HTTP](../connect/http-api.md) and [lists, changes and limits](http.md).
+      [Send messages over HTTP](../connect/http-api.md) and [lists, changes and limits](../reference/http.md).
 
       A client needs one of the listed [roles](../operate/access.md), or `admin`. "Readers" are `viewer`, `operator`, `author` and
       `approver`. Parameters with a capital letter are headers, and the others belong to the query.
