@@ -43,8 +43,8 @@ def _follows(port: int) -> bool:
 
 
 @contextmanager
-def start(folder: Path) -> Iterator[Ports]:
-    """Yields a function that returns the ports for clients, with that of the leader first."""
+def start(folder: Path) -> Iterator[tuple[Ports, list[Process]]]:
+    """Yields a function that returns the ports, with the leader's first, and the members."""
     ports = [web.free_port() for _ in range(3)]
     peers = {f"etcd{number}": f"http://127.0.0.1:{web.free_port()}" for number in (1, 2, 3)}
     with ExitStack() as stack:
@@ -64,4 +64,4 @@ def start(folder: Path) -> Iterator[Ports]:
             members.append(stack.enter_context(Process(command, folder / f"{name}.log")))
         for port, member in zip(ports, members, strict=True):
             member.wait_until("etcd takes a put", partial(web.post, port, PUT, {"key": "MA=="}))
-        yield lambda: sorted(ports, key=_follows)
+        yield lambda: sorted(ports, key=_follows), members

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from benchmarks import light_client
 from benchmarks.processes import Process
 from benchmarks.results import percentile
-from benchmarks.run import Run
+from benchmarks.run import BASELINE, Run
 
 PLACES = {"leader": "the leader", "follower": "a follower", "all": "all nodes"}
 
@@ -73,3 +73,10 @@ def record_ratio(
 ) -> None:
     """Divides the turns of the same round, so that the ratio has a spread."""
     run.record(name, (a[value] / b[value] for a, b in zip(one, other, strict=True)))
+
+
+def record_against_baseline(run: Run, found: Turns, name: str, *values: str) -> None:
+    """Records nothing in a run without another release."""
+    if (other := BASELINE + name) in found:
+        for value in values:
+            record_ratio(run, f"{other}_{value}_ratio", value, found[name], found[other])

@@ -26,7 +26,13 @@ from benchmarks.parts import (
 )
 
 OVERLOAD = (overload.NODE_PART, overload.CLUSTER_PART, rolling_restart.PART)
-RATIOS = (cluster_decisions.PART, saga.ORDERS_PART, saga.MEMORY_PART, saga.RESTART_PART)
+RATIOS = (
+    decisions.PART,
+    cluster_decisions.PART,
+    saga.ORDERS_PART,
+    saga.MEMORY_PART,
+    saga.RESTART_PART,
+)
 README = (
     decisions.PART,
     cluster_decisions.PART,

@@ -6,26 +6,25 @@ from dataclasses import replace
 from functools import partial
 
 from benchmarks import etcd, loads, nodes, payments, turns
-from benchmarks.light_client import Requests
 from benchmarks.results import grouped
 from benchmarks.run import Part, Run
 
-RATES = {"slow": 200, "fast": payments.SINGLE_RATE}
+RATES = {"slow": 200, "medium": 1000, "fast": payments.SINGLE_RATE}
+ROWS = [(speed, it) for speed in RATES for it in turns.PLACES if speed != "medium" or it == "all"]
+TURN_SECONDS = 2
 BATCH_WARMUP_SECONDS = 30
 SINGLE_WARMUP_SECONDS = 65
 ETCD_WARMUP_SECONDS = 3
 
 
-def warm_cases(
-    run: Run, side: str, leader_first: turns.Ports, requests: Requests, warmup: float
-) -> dict[str, turns.Case]:
+def warm_cases(run: Run, side: str, case: turns.Case, warmup: float) -> dict[str, turns.Case]:
     """The code of the log runs once for each entry, so the JVMs compile it only under this load."""
-    case = turns.Case(leader_first, requests, payments.SINGLE_RATE, seconds=2)
     case.send(run.seconds(warmup))
     return {
-        f"{side}{speed}_{place}": replace(case, ports=turns.at(place, leader_first), rate=rate)
-        for speed, rate in RATES.items()
-        for place in turns.PLACES
+        f"{side}{speed}_{place}": replace(
+            case, ports=turns.at(place, case.ports), rate=RATES[speed]
+        )
+        for speed, place in ROWS
     }
 
 
@@ -40,10 +39,15 @@ def measure(run: Run) -> None:
                 batches = [loads.turn(run.seconds(2), done, {}) for _ in run.turns(3)]
             run.record(f"{side}batch_rate", (turn.rate for turn in batches), "/s")
             ports = partial(cluster.ports, nodes.FACTS_LOG)
-            cases |= warm_cases(run, side, ports, payments.singles(messages), SINGLE_WARMUP_SECONDS)
+            members = [it.process for it in cluster.nodes]
+            case = turns.Case(
+                ports, payments.singles(messages), RATES["fast"], TURN_SECONDS, members
+            )
+            cases |= warm_cases(run, side, case, SINGLE_WARMUP_SECONDS)
         run.result.note = etcd.version()
-        members = stack.enter_context(etcd.start(run.folder))
-        cases |= warm_cases(run, "etcd_", members, etcd.puts(), ETCD_WARMUP_SECONDS)
+        etcd_ports, members = stack.enter_context(etcd.start(run.folder))
+        case = turns.Case(etcd_ports, etcd.puts(), RATES["fast"], TURN_SECONDS, members)
+        cases |= warm_cases(run, "etcd_", case, ETCD_WARMUP_SECONDS)
         found = turns.alternate(run, cases, rounds=3)
     for name, own in found.items():
         turns.record(run, name, own, "p50", "p99")
@@ -51,9 +55,13 @@ def measure(run: Run) -> None:
         for name, (one, other) in {
             "all_ratio": (f"{side}fast_all", f"{side}fast_leader"),
             "etcd_ratio": (f"{side}fast_all", "etcd_fast_all"),
+            "medium_etcd_ratio": (f"{side}medium_all", "etcd_medium_all"),
+            "slow_etcd_ratio": (f"{side}slow_all", "etcd_slow_all"),
             "follower_ratio": (f"{side}slow_follower", f"{side}slow_leader"),
         }.items():
             turns.record_ratio(run, side + name, "p50", found[one], found[other])
+        pair = found[f"{side}slow_all"], found["etcd_slow_all"]
+        turns.record_ratio(run, f"{side}etcd_cpu_ratio", "cpu", *pair)
 
 
 def row(speed: str, place: str) -> str:
@@ -66,12 +74,15 @@ def row(speed: str, place: str) -> str:
 
 TABLE = (
     "| three coordinators | p50 | p99 | baseline, p50 | etcd, p50 |\n|---|---|---|---|---|\n"
-    + "".join(row(speed, place) for speed in RATES for place in turns.PLACES)
+    + "".join(row(speed, place) for speed, place in ROWS)
     + """
 | three coordinators | result | baseline |
 |---|---|---|
 | p50 at 2 000/s: all nodes against the leader | {all_ratio} | {baseline_all_ratio} |
 | the same against etcd at all nodes | {etcd_ratio} | {baseline_etcd_ratio} |
+| the same at 1 000/s | {medium_etcd_ratio} | {baseline_medium_etcd_ratio} |
+| the same at 200/s | {slow_etcd_ratio} | {baseline_slow_etcd_ratio} |
+| CPU time at 200/s, against etcd | {etcd_cpu_ratio} | {baseline_etcd_cpu_ratio} |
 | p50 at 200/s: a follower against the leader | {follower_ratio} | {baseline_follower_ratio} |
 | batches of 500 at all nodes | {batch_rate} | {baseline_batch_rate} |
 """

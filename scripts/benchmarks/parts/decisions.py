@@ -5,11 +5,12 @@ import json
 import random
 import time
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
 
-from benchmarks import BenchmarkError, java, loads, payments, turns, web
+from benchmarks import BenchmarkError, java, loads, nodes, payments, turns, web
 from benchmarks.nodes import Cluster, Node
 from benchmarks.processes import output
-from benchmarks.run import Part, Run
+from benchmarks.run import BASELINE, Part, Run
 
 WARMUP_SECONDS = 80
 SINGLE_WARMUP_SECONDS = 25
@@ -32,19 +33,33 @@ def first_letters(node: Node, messages: list[str]) -> str:
         )
 
 
-def measure_batches(run: Run, cluster: Cluster, messages: list[str]) -> None:
+def measure_batches(run: Run, side: str, cluster: Cluster, messages: list[str]) -> None:
     node = {"node": cluster.first.process}
     with payments.flood(cluster, payments.batches(messages)) as done:
         time.sleep(run.seconds(WARMUP_SECONDS))
         found = [loads.turn(run.seconds(3), done, node) for _ in run.turns(3)]
-    run.record("batch_rate", (turn.rate for turn in found), "/s")
-    run.record("batch_cpu", (turn.micros("node") for turn in found), "µs")
+    run.record(f"{side}batch_rate", (turn.rate for turn in found), "/s")
+    run.record(f"{side}batch_cpu", (turn.micros("node") for turn in found), "µs")
+
+
+def warm_single(run: Run, side: str, cluster: Cluster, messages: list[str]) -> turns.Case:
+    measure_batches(run, side, cluster, messages)
+    case = turns.Case(cluster.ports, payments.singles(messages), payments.SINGLE_RATE, seconds=6)
+    case.send(run.seconds(SINGLE_WARMUP_SECONDS))
+    return case
 
 
 def measure_single(run: Run, cluster: Cluster, messages: list[str]) -> None:
-    case = turns.Case(cluster.ports, payments.singles(messages), payments.SINGLE_RATE, seconds=6)
-    case.send(run.seconds(SINGLE_WARMUP_SECONDS))
-    turns.record(run, "single", turns.alternate(run, {"": case}, rounds=3)[""], "p50", "p99")
+    cases = {}
+    with ExitStack() as stack:
+        if baseline := run.options.baseline:
+            other = stack.enter_context(nodes.start(baseline, payments.NODE, run.folder))
+            cases[f"{BASELINE}single"] = warm_single(run, BASELINE, other, messages)
+        cases["single"] = warm_single(run, "", cluster, messages)
+        found = turns.alternate(run, cases, rounds=4)
+    for name, own in found.items():
+        turns.record(run, name, own, "p50", "p99")
+    turns.record_against_baseline(run, found, "single", "p99")
 
 
 def measure_keys(run: Run, node: Node) -> None:
@@ -114,7 +129,6 @@ def measure(run: Run) -> None:
     with run.start(payments.NODE) as cluster:
         # The windows are empty, as in Drools. No payment leaves a window during the comparison.
         ours = first_letters(cluster.first, messages)
-        measure_batches(run, cluster, messages)
         measure_single(run, cluster, messages)
         measure_table(run, cluster.first, messages)
         measure_keys(run, cluster.first)
@@ -128,6 +142,7 @@ TABLE = """
 | Drools in its fastest pass | {drools_rate}; CPU time of its thread for each: {drools_cpu} |
 | replies that differ from those of Drools | {different:exact} of {compared:exact} |
 | single replies at 2 000/s, after the batches | p50 {single_p50}, p99 {single_p99} |
+| this p99 against the baseline | {baseline_single_p99_ratio} |
 | `distric table load` of 1 million rows | from CSV {table_csv}, from NDJSON {table_ndjson} |
 | longest wait for a reply during this load, at 2 000/s | {table_wait} |
 | heap in use with {keys} keys in windows | {keys_heap} |

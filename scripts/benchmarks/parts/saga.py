@@ -1,6 +1,7 @@
 """An order with `steps` and `once`: its cost on one and three nodes, memory, and restarts."""
 
 import itertools
+import time
 from collections.abc import Mapping
 from contextlib import ExitStack
 from dataclasses import replace
@@ -36,8 +37,11 @@ workflow fulfil {
 LINES = 2000 // orders.LINE_BYTES
 NODE_WARMUP_SECONDS = 40
 CLUSTER_WARMUP_SECONDS = 125
+EVERYDAY_WARMUP_SECONDS = 15
 LOW_RATE = 10
+EVERYDAY_RATE = 200
 STEADY_RATE = 500
+IDLE_SECONDS = 10
 SECONDS_BEFORE_KILL = (30, 26, 22)
 """They differ, so that the kills fall at different times between two snapshots."""
 
@@ -62,7 +66,13 @@ def warm_cases(run: Run, one: Cluster, three: Cluster) -> Mapping[str, turns.Cas
     full_load(three).send(run.seconds(CLUSTER_WARMUP_SECONDS))
     full_load(one).send(run.seconds(NODE_WARMUP_SECONDS))
     slow = turns.Case(one.ports, REQUESTS, LOW_RATE, seconds=3)
-    return {
+    everyday = {
+        f"{name}_everyday": replace(full_load(it), rate=EVERYDAY_RATE)
+        for name, it in (("one", one), ("three", three))
+    }
+    for case in everyday.values():
+        case.send(run.seconds(EVERYDAY_WARMUP_SECONDS))
+    return everyday | {
         "one": full_load(one),
         "three": full_load(three),
         "alone": slow,
@@ -70,18 +80,51 @@ def warm_cases(run: Run, one: Cluster, three: Cluster) -> Mapping[str, turns.Cas
     }
 
 
+def follower_cpu(run: Run, three: Cluster) -> turns.Turn:
+    """Chooses the follower for each turn, because the leader can change."""
+    return replace(full_load(three), processes=[three.followers()[0].process]).turn(run)
+
+
+def measure_followers(run: Run, clusters: Mapping[str, Cluster]) -> None:
+    rounds = [{side: follower_cpu(run, it) for side, it in clusters.items()} for _ in run.turns(4)]
+    found = {f"{side}following": [it[side] for it in rounds] for side in clusters}
+    for name, own in found.items():
+        turns.record(run, name, own, "cpu")
+    turns.record_against_baseline(run, found, "following", "cpu")
+
+
+def measure_idle(run: Run, singles: Mapping[str, Cluster]) -> None:
+    seconds = run.seconds(IDLE_SECONDS)
+    totals = []
+    for _ in range(len(run.turns(3)) + 1):
+        time.sleep(seconds)
+        totals.append({side: it.first.process.cpu_seconds() for side, it in singles.items()})
+    for side in singles:
+        shares = (100 * (b[side] - a[side]) / seconds for a, b in itertools.pairwise(totals))
+        run.record(f"{side}idle", shares, "%")
+
+
 def measure_orders(run: Run) -> None:
     cases: dict[str, turns.Case] = {}
+    singles: dict[str, Cluster] = {}
+    clusters: dict[str, Cluster] = {}
     with orders.partner(run.folder) as url, ExitStack() as stack:
         for side, product in run.options.sides().items():
-            one, three = (
+            singles[side], clusters[side] = (
                 stack.enter_context(nodes.start(product, it, run.folder))
                 for it in (layout(url), replace(layout(url), coordinators=3, workers=1))
             )
-            cases |= {side + name: it for name, it in warm_cases(run, one, three).items()}
+            warm = warm_cases(run, singles[side], clusters[side])
+            cases |= {side + name: it for name, it in warm.items()}
         found = turns.alternate(run, cases, rounds=4)
+        measure_followers(run, clusters)
+        measure_idle(run, singles)
     for name, own in found.items():
-        turns.record(run, name, own, *(["p50"] if cases[name].rate else ["rate", "cpu"]))
+        turns.record(run, name, own, "p50" if cases[name].rate else "rate")
+        if cases[name].processes:
+            turns.record(run, name, own, "cpu")
+    for name in "one_everyday", "three_everyday":
+        turns.record_against_baseline(run, found, name, "cpu", "p50")
     for side in run.options.sides():
         for name, value, dividend, divisor in (
             ("cpu_ratio", "cpu", "three", "one"),
@@ -146,9 +189,19 @@ ORDERS_TABLE = """
 | CPU time for each | {one_cpu} | {baseline_one_cpu:median} |
 | three coordinators and a worker at full load | {three_rate} | {baseline_three_rate:median} |
 | their CPU time for each, against one node | {cpu_ratio} | {baseline_cpu_ratio} |
+| CPU time of a follower for each | {following_cpu} | {baseline_following_cpu:median} |
+| the same against the baseline | {baseline_following_cpu_ratio} | |
 | p50 at 10/s on one node | {alone_p50} | {baseline_alone_p50:median} |
 | the same at the leader | {leader_p50} | {baseline_leader_p50:median} |
 | at a follower, against the leader | {follower_ratio} | {baseline_follower_ratio} |
+| share of a core of the idle node afterwards | {idle} | {baseline_idle:median} |
+
+| 200 orders/s | result | against the baseline |
+|---|---|---|
+| one node: p50 | {one_everyday_p50} | {baseline_one_everyday_p50_ratio} |
+| CPU time for each | {one_everyday_cpu} | {baseline_one_everyday_cpu_ratio} |
+| three nodes and a worker: p50 | {three_everyday_p50} | {baseline_three_everyday_p50_ratio} |
+| their CPU time for each | {three_everyday_cpu} | {baseline_three_everyday_cpu_ratio} |
 """
 MEMORY_TABLE = """
 | one node at 500 orders/s | result | baseline | ratio |
