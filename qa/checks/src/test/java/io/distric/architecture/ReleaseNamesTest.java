@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 final class ReleaseNamesTest {
 
   private static final Pattern MANUAL = Pattern.compile("[^/]+|(docs|examples|deploy)/.+");
-  private static final Pattern GUIDE = Pattern.compile("[^/]+|docs/(?!reference/|internals/).+");
+  private static final Pattern GUIDE =
+      Pattern.compile("[^/]+|docs/(?!reference/|lists/|internals/).+");
 
   /** Each measurement records its commit there. */
   private static final String BENCHMARKS = "docs/internals/benchmarks.md";

@@ -285,8 +285,8 @@ public enum OptionWord {
       Place.KEY),
   OTHER_INPUT(
       Form.SKIP_OR_FAIL,
-      "Beside `once`, for a second start with another input: `\"fail\"` makes it a dead letter."
-          + " Default: `\"skip\"`.",
+      "Beside `once`, for a second start with another input. By default, it is skipped and kept as"
+          + " a dead letter. `\"skip\"` drops it, and `\"fail\"` makes it a failed instance.",
       Place.KEY),
   KEY_ON_RUNNING(
       "on_running",

@@ -93,7 +93,7 @@ class MeterDescriptionsTest {
         meter
             .group("text")
             .replaceAll("\\s+\\*?\\s*", " ")
-            .replaceAll("\\{@code (\\w+)}", quote + "$1" + quote);
+            .replaceAll("\\{@code ([^}]+)}", quote + "$1" + quote);
     for (Matcher link = Pattern.compile("\\{@link #(\\w+)}").matcher(text); link.find(); ) {
       text = text.replace(link.group(), quote + link.group(1).toLowerCase(Locale.ROOT) + quote);
     }
