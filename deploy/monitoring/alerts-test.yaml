@@ -344,3 +344,15 @@ tests:
         exp_alerts:
           - exp_labels: {workflow: order, reason: "step:ship", accident: "true", severity: warning}
             exp_annotations: {summary: "20 instances of workflow order ended by the accident step:ship within an hour"}
+  - interval: 1m
+    input_series:
+      - {series: 'distric_disk_bytes{instance="a"}', values: '1000x10'}
+      - {series: 'distric_disk_free_bytes{instance="a"}', values: '120x10'}
+      - {series: 'distric_disk_bytes{instance="b"}', values: '1000x10'}
+      - {series: 'distric_disk_free_bytes{instance="b"}', values: '200x10'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: DistricDiskFills
+        exp_alerts:
+          - exp_labels: {instance: a, severity: warning}
+            exp_annotations: {summary: "only 12 % of the disk of a is free"}

@@ -33,6 +33,13 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has damaged or missing data: {{ $labels.kind }}"
+      - alert: DistricDiskFills
+        # A node whose own data takes about 90 % of the disk deletes history.
+        expr: 100 * distric_disk_free_bytes / distric_disk_bytes < 15
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "only {{ $value | humanize }} % of the disk of {{ $labels.instance }} is free"
       - alert: DistricReplicasDiffer
         expr: distric_replicas_differ > 0
         for: 1m

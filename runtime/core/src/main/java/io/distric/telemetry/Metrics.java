@@ -117,6 +117,9 @@ public final class Metrics {
   /** Gauge: size of the disk that has the data folder. */
   public static final String DISK_BYTES = "distric.disk.bytes";
 
+  /** Gauge: free space on the disk that has the data folder. */
+  public static final String DISK_FREE = "distric.disk.free.bytes";
+
   /** Gauge: sum of the size limits of all journals of the node, and of the minimum free space. */
   public static final String DISK_LIMITS = "distric.disk.limits.bytes";
 

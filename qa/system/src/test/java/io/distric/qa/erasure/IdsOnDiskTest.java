@@ -113,6 +113,11 @@ final class IdsOnDiskTest {
       await(
           "the size is known",
           () -> node.get("/metrics").body().matches("(?s).*\ndistric_overflow_bytes\\S* [1-9].*"));
+      String free = node.get("/metrics").body().split("\ndistric_disk_free_bytes\\S* ")[1];
+      assertEquals(
+          Files.getFileStore(dir).getUsableSpace(),
+          Double.parseDouble(free.lines().findFirst().orElseThrow()),
+          2e9);
     }
     try (Stream<Path> files = Files.walk(dir)) {
       for (Path file : files.filter(it -> it.toString().endsWith(".sst")).toList()) {

@@ -125,6 +125,7 @@ public final class DiskWatch implements BooleanSupplier {
   /** Begins the regular checks. */
   public void start(Jobs jobs, Health health, MeterRegistry registry) {
     registry.gauge(Metrics.DISK_BYTES, this, it -> it.size);
+    registry.gauge(Metrics.DISK_FREE, this, it -> it.free);
     registry.gauge(Metrics.DISK_LIMITS, this, it -> it.limits);
     health.register("disk", () -> shortage().map(Health.Result::down).orElseGet(Health.Result::ok));
     jobs.start("disk-watch", RunsOn.PLATFORM_THREAD, this::checkAndRetain);
