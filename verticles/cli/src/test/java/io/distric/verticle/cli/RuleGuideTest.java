@@ -271,6 +271,32 @@ final class RuleGuideTest {
         output.contains("2 tests, 0 failed\n") && output.contains("\n0 findings in "), output);
   }
 
+  @Test
+  void shouldChargeARepeatedOrderOnceAndEscalateALateOneAsTheReadmeSays() throws IOException {
+    // given
+    String handler = "on timeout { escalate late: \"not_shipped\" }";
+    String test =
+        """
+        test "the order comes twice, and is not shipped" {
+          given { type: "placed", id: "o" }
+          after 1s given { type: "placed", id: "o" }
+          mock http.post => {}
+          mock shipped => error "timeout"
+          expect task order.charge with { effects: 1 }
+          expect workflow order failed with { error: "not_shipped", not_run: ["refund"] }
+        }
+        """;
+    String order = readmeBlock("distric order.distric").replace("3d }", "3d } " + handler);
+    take("order.distric", order + test);
+
+    // when
+    String output = run("$ distric test -f order.distric");
+
+    // then
+    assertTrue(Files.readString(DOCS.resolveSibling("README.md")).contains("`" + handler + "`"));
+    assertTrue(output.endsWith("2 tests, 0 failed\n"), output);
+  }
+
   private static String readmeExploration() throws IOException {
     return readmeBlock("console").replace("$ ./distric ", "$ distric ");
   }
