@@ -49,10 +49,11 @@ public record Outcome(String workflow, Ending ending, Why why, Map<Label, List<S
     CANCELLED("cancelled"),
     /** The instance is a dead letter. */
     FAILED("failed"),
-    /** The instance is the dead letter of {@code other_input: "fail"}. */
-    KEPT_REQUEST("failed, for a different request with the same key"),
+    /** The start is a dead letter, which {@code other_input: "fail"} makes a failed instance. */
+    KEPT_REQUEST("keeps a different request with the same key as a dead letter"),
     WAITS_FOR_EVER("waits for ever"),
     REPEATED_REQUEST("acts on a repeated request"),
+    /** The workflow has {@code other_input: "skip"}. */
     DROPPED_REQUEST("ignores a different request with the same key"),
     /** A mock is missing, or the story is too long. */
     UNKNOWN("not followed to its end");

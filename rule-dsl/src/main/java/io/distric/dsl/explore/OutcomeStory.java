@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Comments;
 import io.distric.dsl.ast.Expectation;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Test;
+import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.explore.Experiment.Change;
 import io.distric.dsl.explore.Outcome.Ending;
 import io.distric.dsl.explore.Outcome.Label;
@@ -64,9 +65,9 @@ record OutcomeStory(Outcome outcome, Experiment experiment, int instance) {
       all.add(new OutcomeStory(instances.get(i).outcome(unused), experiment, i));
     }
     for (String workflow : played.playback().dropped()) {
-      all.add(
-          new OutcomeStory(
-              new Outcome(workflow, Ending.DROPPED_REQUEST, Map.of()), experiment, -1));
+      String option = application.workflow(workflow).flatMap(Workflow::otherInput).orElse("");
+      Ending ending = option.equals("skip") ? Ending.DROPPED_REQUEST : Ending.KEPT_REQUEST;
+      all.add(new OutcomeStory(new Outcome(workflow, ending, Map.of()), experiment, -1));
     }
     if (experiment.change() instanceof Change.Repeated
         || experiment.change() instanceof Change.Raced) {

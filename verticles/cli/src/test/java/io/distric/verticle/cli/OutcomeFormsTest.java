@@ -104,6 +104,22 @@ final class OutcomeFormsTest {
   }
 
   @Test
+  void shouldShowAnotherInputAsIgnoredOnlyIfNoDeadLetterKeepsIt() throws IOException {
+    // given
+    String failing = PAYROLL.formatted(MESSAGE);
+
+    // when
+    List<JsonObject> byDefault = rows(failing.replace(", other_input: \"fail\"", ""));
+    List<JsonObject> skipping = rows(failing.replace("\"fail\"", "\"skip\""));
+
+    // then
+    assertTrue(has(byDefault, "kept_request", ""), byDefault::toString);
+    assertFalse(has(byDefault, "dropped_request", ""), byDefault::toString);
+    assertTrue(has(skipping, "dropped_request", ""), skipping::toString);
+    assertFalse(has(skipping, "kept_request", ""), skipping::toString);
+  }
+
+  @Test
   void shouldKeepTheOtherElementsOfALoopThatGoesOn() throws IOException {
     // given
     String text = PAYROLL.formatted(MESSAGE);

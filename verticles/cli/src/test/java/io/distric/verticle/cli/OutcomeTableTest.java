@@ -157,7 +157,7 @@ final class OutcomeTableTest {
         hire | failed | because: charge fails | trouble: escalated, prevented undo | undone: nothing
         hire | failed | because: end times out | trouble: escalated, prevented undo | undone: nothing
         hire | failed | because: charge fails | trouble: doubt, escalated, prevented undo | undone: nothing
-        hire | ignores a different request with the same key
+        hire | keeps a different request with the same key as a dead letter
         """
             .lines()
             .toList(),
