@@ -41,6 +41,7 @@ PACKAGES: dict[str, Texts] = {
         "extension/ThirdPartyNotices.txt": ["preact", "vscode-languageclient", MIT],
     },
     "*.whl": {"*.dist-info/*LICENSE": [LICENCE]},
+    "*-python-sdist.tar.gz": {"*/LICENSE": [LICENCE]},
     "*.tgz": {"package/LICENSE": [LICENCE]},
     "*-sbom.json": {"*": ["pkg:maven/ch.qos.logback/logback-core@", "pkg:npm/preact@"]},
     **{f"*-{it}.tar.gz": {f"{it}/LICENSE": [LICENCE]} for it in ("deploy", "libraries", "maven")},

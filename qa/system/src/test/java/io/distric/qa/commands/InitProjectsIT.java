@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,22 +112,25 @@ final class InitProjectsIT {
     assertTrue(output.matches("(?s).*Tests run: [1-9], Failures: 0, Errors: 0.*"), output);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"2.0.0", "2.1.0", "2.2.0", "2.2.1-SNAPSHOT"})
-  void shouldCompileAMavenProjectWithAnEarlierVersion(String version) throws Exception {
-    // given
-    String commands = nextCommands("java");
+  @Test
+  void shouldCompileTheMavenProjectsOfEarlierReleases() throws Exception {
+    // given: these projects name the libraries of the installation
+    nextCommands("java");
     Path pom = dir.resolve("my shop/pom.xml");
+    String installed = TOOLS.resolve("../../target/libraries/java").normalize().toUri().toString();
+    String text = Files.readString(pom).replace("${project.baseUri}distric-library", installed);
     String dependency = "(distric-worker</artifactId>)\\s*<version>[^<]+";
-    Files.writeString(pom, Files.readString(pom).replaceFirst(dependency, "$1<version>" + version));
 
-    // when
-    String output =
-        run("mvn() { command mvn -B \"-Dmaven.repo.local=$PWD/../maven\" compile; }\n" + commands);
+    for (String version : List.of("2.0.0", "2.1.0", "2.2.0", "2.2.1-SNAPSHOT")) {
+      Files.writeString(pom, text.replaceFirst(dependency, "$1<version>" + version));
 
-    // then
-    assertTrue(Files.isDirectory(dir.resolve("maven/io/distric/distric-worker/" + version)));
-    assertTrue(output.contains("BUILD SUCCESS"), output);
+      // when
+      String output = run("mvn -B \"-Dmaven.repo.local=$PWD/maven\" -f 'my shop' compile");
+
+      // then
+      assertTrue(Files.isDirectory(dir.resolve("maven/io/distric/distric-worker/" + version)));
+      assertTrue(output.contains("BUILD SUCCESS"), output);
+    }
   }
 
   private String nextCommands(String language) throws IOException, InterruptedException {

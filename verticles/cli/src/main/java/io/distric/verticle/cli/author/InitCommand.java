@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,6 +29,8 @@ import picocli.CommandLine.Parameters;
             + " --lang a project with a task. Adds AGENTS.md for coding assistants, unless it"
             + " exists. Exits with 5 if another of the files exists.")
 public final class InitCommand implements CliCommand {
+
+  private static final String NOTES = "AGENTS.md";
 
   private static final List<String> FILES =
       List.of(
@@ -54,20 +57,50 @@ public final class InitCommand implements CliCommand {
               + " languages: ${COMPLETION-CANDIDATES}.")
   private @Nullable ProjectLanguage language;
 
+  @Option(
+      names = "--update-library",
+      description =
+          "Only replace the library in the project's folder distric-library with that of this"
+              + " release. Needs --lang.")
+  private boolean updateLibrary;
+
+  @Option(
+      names = "--libraries",
+      paramLabel = "DIR",
+      description =
+          "The unpacked distric-VERSION-libraries.tar.gz; default: the libraries of this"
+              + " installation.")
+  private @Nullable Path libraries;
+
   @Override
   public int run(Session session) throws IOException, CliException {
     Terminal terminal = session.terminal();
-    Installation installation = Installation.running();
+    if (updateLibrary) {
+      if (language == null || !language.needsLibrary() || !Files.isDirectory(folder)) {
+        throw CliException.usage(
+            "--update-library needs the folder of a project, and --lang with python, typescript,"
+                + " java or vertx");
+      }
+      terminal.print("next, in the project: " + copyLibrary(language, terminal).nextStep());
+      return ExitCode.OK;
+    }
     if (language == null) {
-      write(ruleFiles(), terminal);
-      addNotes(AssistantNotes.text(installation, "."), terminal);
+      Map<String, String> files = ruleFiles();
+      requireFree(files.keySet());
+      write(files, terminal);
+      addNotes(".", terminal);
       terminal.print("next: distric check --strict -f " + folder + ", distric test -f " + folder);
       return ExitCode.OK;
     }
-    ProjectTemplate template = new ProjectTemplate(language, installation, folder);
+    ProjectTemplate template = new ProjectTemplate(language, Installation.running(), folder);
     Map<String, String> files = template.files();
+    requireFree(files.keySet());
+    if (language.needsLibrary()) {
+      requireFree(folder.resolve(ProjectLibrary.FOLDER));
+      copyLibrary(language, terminal);
+    }
     write(files, terminal);
-    addNotes(AssistantNotes.text(installation, "catalog"), terminal);
+    addNotes("catalog", terminal);
     terminal.print("\nnext (README.md says more):");
     template
         .commands(
@@ -77,20 +110,25 @@ public final class InitCommand implements CliCommand {
     return ExitCode.OK;
   }
 
+  private ProjectLibrary copyLibrary(ProjectLanguage chosen, Terminal terminal)
+      throws IOException, CliException {
+    Path source =
+        libraries != null ? libraries : Installation.running().libraries(chosen, terminal);
+    ProjectLibrary library = ProjectLibrary.find(chosen, source);
+    terminal.print(library.copyTo(folder).toString());
+    return library;
+  }
+
   private static Map<String, String> ruleFiles() throws IOException {
     Map<String, String> files = new LinkedHashMap<>();
     for (String name : FILES) {
       files.put(name, ProjectTemplate.resource("init/" + name));
     }
+    files.merge("README.md", ProjectTemplate.shared("CI.md", "."), String::concat);
     return files;
   }
 
-  /** Writes no file if one of them exists. */
-  private void write(Map<String, String> files, Terminal terminal)
-      throws IOException, CliException {
-    for (String name : files.keySet()) {
-      requireFree(folder.resolve(name));
-    }
+  private void write(Map<String, String> files, Terminal terminal) throws IOException {
     for (Map.Entry<String, String> file : files.entrySet()) {
       Path path = folder.resolve(file.getKey());
       Files.createDirectories(Objects.requireNonNull(path.toAbsolutePath().getParent()));
@@ -103,13 +141,19 @@ public final class InitCommand implements CliCommand {
   }
 
   /** Many repositories have notes of their own, which are no reason to refuse the folder. */
-  private void addNotes(String text, Terminal terminal) throws IOException, CliException {
-    Path path = folder.resolve(AssistantNotes.FILE);
+  private void addNotes(String catalog, Terminal terminal) throws IOException {
+    Path path = folder.resolve(NOTES);
     if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
       terminal.print(path + " exists and is kept; to get ours, run init in an empty folder");
       return;
     }
-    write(Map.of(AssistantNotes.FILE, text), terminal);
+    write(Map.of(NOTES, ProjectTemplate.shared(NOTES, catalog)), terminal);
+  }
+
+  private void requireFree(Set<String> names) throws CliException {
+    for (String name : names) {
+      requireFree(folder.resolve(name));
+    }
   }
 
   /** Fails if a file exists, or if another file has the name of one of its folders. */

@@ -1,12 +1,12 @@
 package io.distric.verticle.cli.author;
 
 import io.distric.verticle.cli.session.CliException;
-import io.distric.verticle.node.ProductVersion;
+import io.distric.verticle.cli.session.Terminal;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,9 +17,6 @@ import java.util.stream.Stream;
  * @param classes absolute path of the jar, or of the folder with the classes
  */
 record Installation(Path classes) {
-
-  /** The folder of a checkout to which {@code scripts/libraries} writes. */
-  private static final String BUILT = "target/libraries";
 
   /** Returns the installation that this process runs. */
   static Installation running() throws IOException {
@@ -32,68 +29,33 @@ record Installation(Path classes) {
     }
   }
 
-  /** Returns the wheel, the tarball, the source folder or the Maven repository of a library. */
-  Path library(ProjectLanguage language) throws IOException, CliException {
+  /** Returns the folder with the libraries. A checkout first builds that of the language. */
+  Path libraries(ProjectLanguage language, Terminal terminal) throws IOException, CliException {
     Optional<Path> checkout = checkout();
-    if (checkout.isPresent()) {
-      String folder = language.usesMaven() ? BUILT : "runtime/clients";
-      return checkout.get().resolve(folder).resolve(language.libraryFolder());
+    if (checkout.isEmpty()) {
+      return Stream.of(near("libraries"), near("../libraries"))
+          .filter(it -> Files.isDirectory(it.resolve(language.libraryFolder())))
+          .findFirst()
+          .orElse(near("libraries"));
     }
-    Path folder =
-        Stream.of(near("libraries"), near("../libraries"))
-            .map(libraries -> libraries.resolve(language.libraryFolder()))
-            .filter(Files::isDirectory)
-            .findFirst()
-            .orElseThrow(() -> missing(language));
-    if (language.usesMaven()) {
-      return folder;
+    Path built = checkout.get().resolve("target/libraries");
+    String script = checkout.get().resolve("scripts/libraries").toString();
+    terminal.print("building the library; this can take a minute");
+    Process build =
+        new ProcessBuilder(script, built.toString(), language.libraryFolder())
+            .redirectOutput(Redirect.DISCARD)
+            .redirectError(Redirect.INHERIT)
+            .start();
+    if (build.onExit().join().exitValue() != 0) {
+      throw CliException.usage(script + " has failed with the output above; no file was written");
     }
-    // The folder can also have the files of earlier releases.
-    Path file = folder.resolve(fileName(language));
-    if (!Files.exists(file)) {
-      throw missing(language);
-    }
-    return file;
-  }
-
-  /** Returns the name of the wheel or tarball of this version. */
-  static String fileName(ProjectLanguage language) {
-    String name = "distric-" + ProductVersion.text();
-    return language == ProjectLanguage.PYTHON
-        ? name.replace("-SNAPSHOT", ".dev0") + "-py3-none-any.whl"
-        : name + ".tgz";
-  }
-
-  private CliException missing(ProjectLanguage language) {
-    return CliException.usage(
-        ("--lang %s needs the library in %s; no file was written. Unpack"
-                + " distric-VERSION-libraries.tar.gz of this release beside the jar")
-            .formatted(language.word(), near("libraries").resolve(language.libraryFolder())));
-  }
-
-  /** Returns the command that builds the Maven repository of a checkout, if it is incomplete. */
-  Optional<List<String>> javaBuild() {
-    String artifact = "java/io/distric/distric-vertx/" + ProductVersion.text();
-    return checkout()
-        .filter(root -> !Files.exists(root.resolve(BUILT).resolve(artifact)))
-        .map(
-            root ->
-                List.of(
-                    root.resolve("scripts/libraries").toString(),
-                    root.resolve(BUILT).toString(),
-                    "java"));
+    return built;
   }
 
   /** Returns the folder with the program {@code distric}. A plain jar has none. */
   Optional<Path> programFolder() {
     return checkout()
         .or(() -> Optional.of(near("../bin")).filter(it -> Files.exists(it.resolve("distric"))));
-  }
-
-  /** Returns the file of a page of the manual. A plain jar has none. */
-  Optional<Path> page(String path) {
-    return Optional.of(checkout().orElseGet(() -> near("..")).resolve(path))
-        .filter(Files::isRegularFile);
   }
 
   private Optional<Path> checkout() {

@@ -1,6 +1,5 @@
 package io.distric.verticle.cli.author;
 
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
@@ -49,17 +48,6 @@ enum ProjectLanguage {
   /** Returns the value of {@code --lang}, which is also the name of the template's folder. */
   String word() {
     return name().toLowerCase(Locale.ROOT);
-  }
-
-  /**
-   * Writes a path for its place in the template: a word of a shell, a JSON text or a URL in XML.
-   */
-  String escape(Path library) {
-    return switch (this) {
-      case PYTHON, C, SHELL -> library.toString().replace("'", "'\\''");
-      case TYPESCRIPT -> library.toString().replace("\\", "\\\\").replace("\"", "\\\"");
-      case JAVA, VERTX -> library.toUri().getRawPath().replace("&", "&amp;");
-    };
   }
 
   @Override

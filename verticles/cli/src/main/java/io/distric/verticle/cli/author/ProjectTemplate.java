@@ -2,7 +2,6 @@ package io.distric.verticle.cli.author;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.distric.verticle.cli.session.CliException;
 import io.distric.verticle.node.ProductVersion;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,19 +35,29 @@ record ProjectTemplate(ProjectLanguage language, Installation installation, Path
 
   private static final String HEADER = "distric_task.h";
 
+  private static final String PAGE =
+      "`docs/reference/by-example.md` in the installation of DistriC, to which\n"
+          + "`realpath \"$(command -v distric)\"` leads";
+
   /** Returns the contents of the files by their relative paths. */
-  Map<String, String> files() throws IOException, CliException {
+  Map<String, String> files() throws IOException {
     Map<String, String> files = read();
-    String library = language.needsLibrary() ? language.escape(installation.library(language)) : "";
+    files.merge("README.md", shared("CI.md", "catalog"), String::concat);
     files.replaceAll(
         (_, text) ->
-            text.replace("{{name}}", name())
-                .replace("{{version}}", ProductVersion.text())
-                .replace("{{library}}", library));
+            text.replace("{{name}}", name()).replace("{{version}}", ProductVersion.text()));
     if (language == ProjectLanguage.C) {
       files.put(HEADER, resource("/" + HEADER));
     }
     return files;
+  }
+
+  /** Returns a text that all projects have, for one whose rule files are in {@code catalog}. */
+  static String shared(String name, String catalog) throws IOException {
+    return resource(name + ".template")
+        .replace("{{catalog}}", catalog)
+        .replace("{{version}}", ProductVersion.text())
+        .replace("{{page}}", PAGE);
   }
 
   /**
@@ -57,14 +66,6 @@ record ProjectTemplate(ProjectLanguage language, Installation installation, Path
    */
   List<String> commands(String readme, String searchPath) {
     List<String> commands = new ArrayList<>();
-    if (language.usesMaven()) {
-      installation
-          .javaBuild()
-          .ifPresent(
-              words ->
-                  commands.add(
-                      String.join(" ", words.stream().map(ProjectTemplate::quote).toList())));
-    }
     if (Stream.of(searchPath.split(":"))
         .noneMatch(it -> Files.isExecutable(Path.of(it, "distric")))) {
       Optional<Path> programs = installation.programFolder();

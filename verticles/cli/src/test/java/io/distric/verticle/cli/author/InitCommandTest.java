@@ -2,31 +2,49 @@ package io.distric.verticle.cli.author;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.distric.verticle.cli.Console;
-import io.distric.verticle.cli.session.CliException;
+import io.distric.verticle.node.ProductVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class InitCommandTest {
 
+  private static final String VERSION = ProductVersion.text();
+  private static final String WHEEL =
+      "distric-" + VERSION.replace("-SNAPSHOT", ".dev0") + "-py3-none-any.whl";
+  private static final String TARBALL = "distric-" + VERSION + ".tgz";
+  private static final String JAR =
+      "io/distric/distric-worker/" + VERSION + "/distric-worker-" + VERSION + ".jar";
+
   private final Console console = new Console();
 
   @TempDir private Path dir;
+  @TempDir private Path libraries;
+
+  @BeforeEach
+  void createLibraries() throws IOException {
+    for (String file : List.of("python/" + WHEEL, "typescript/" + TARBALL, "java/" + JAR)) {
+      create(libraries.resolve(file));
+    }
+    create(libraries.resolve("typescript/distric-old.tgz"));
+    create(libraries.resolve("java/io/distric/distric-worker/old/distric-worker-old.pom"));
+  }
 
   @ParameterizedTest
   @EnumSource
@@ -35,7 +53,7 @@ final class InitCommandTest {
     Path project = dir.resolve("My_Shop");
 
     // when
-    int exit = console.run("init --lang " + language + " " + project);
+    int exit = run("init --lang " + language + " " + project);
 
     // then
     assertEquals(0, exit, console::err);
@@ -99,7 +117,7 @@ final class InitCommandTest {
   @Tag("slow")
   void shouldPassTheCommandsOfTheNotesForAssistants(String init) throws IOException {
     // given
-    assertEquals(0, console.run(init + " " + dir), console::err);
+    assertEquals(0, run(init + " " + dir), console::err);
     List<String> commands =
         Files.readAllLines(dir.resolve("AGENTS.md")).stream()
             .filter(line -> line.startsWith("distric "))
@@ -126,7 +144,7 @@ final class InitCommandTest {
     Path own = Files.writeString(dir.resolve("AGENTS.md"), "mine");
 
     // when
-    int exit = console.run(init + " " + dir);
+    int exit = run(init + " " + dir);
 
     // then
     assertEquals(0, exit, console::err);
@@ -150,26 +168,21 @@ final class InitCommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"lib/distric.jar", "verticles/target/distric.jar"})
-  void shouldNameTheLanguagePageOfTheInstallation(String jar) throws IOException {
+  @MethodSource("templates")
+  void shouldWriteNoPathOfThisMachine(String init) throws IOException {
     // given
-    create(dir.resolve("verticles/pom.xml"));
-    Path page = create(dir.resolve("docs/reference/by-example.md"));
+    Path checkout = Path.of("../..").toRealPath();
 
     // when
-    String notes = AssistantNotes.text(new Installation(dir.resolve(jar)), ".");
+    assertEquals(0, run(init + " " + dir), console::err);
 
     // then
-    assertTrue(notes.contains("`" + page + "`"), notes);
-  }
-
-  @Test
-  void shouldSayWhereAPlainJarFindsTheLanguagePage() throws IOException {
-    // when
-    String notes = AssistantNotes.text(new Installation(dir.resolve("downloads/distric.jar")), ".");
-
-    // then
-    assertTrue(notes.contains(":\n`docs/reference/by-example.md` in the repository"), notes);
+    for (String file : files(dir)) {
+      String text = Files.readString(dir.resolve(file));
+      for (Path path : List.of(checkout, libraries, dir)) {
+        assertFalse(text.contains(path.toString()), file);
+      }
+    }
   }
 
   @Test
@@ -183,61 +196,83 @@ final class InitCommandTest {
         console.err().contains("'go' is not one of [python, typescript, java, vertx, c, shell]"));
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"JAVA", "VERTX"})
-  void shouldUseTheLibrariesOfAPackage(ProjectLanguage language) throws Exception {
-    // given
-    Path home = dir.resolve("opt/R&D tools");
-    create(home.resolve("bin/distric"));
-    create(home.resolve("libraries/java/io/a.jar"));
-    Path wheel =
-        create(home.resolve("libraries/python/" + Installation.fileName(ProjectLanguage.PYTHON)));
-    Installation installed = new Installation(home.resolve("lib/distric.jar"));
-    ProjectTemplate java = new ProjectTemplate(language, installed, Path.of("."));
-
-    // when
-    Map<String, String> files = java.files();
-
-    // then
-    assertEquals(wheel, installed.library(ProjectLanguage.PYTHON));
-    assertTrue(files.get("pom.xml").contains("/opt/R&amp;D%20tools/libraries/java"));
-    assertEquals(
-        List.of("export PATH='" + home.resolve("bin") + "':\"$PATH\"", "mvn test"),
-        java.commands("```sh\nmvn test\n```\nmore", dir.toString()));
+  static Stream<Arguments> updates() {
+    return Stream.of(
+        arguments("python", "distric-old-py3-none-any.whl", WHEEL, "pip install ./distric-"),
+        arguments("typescript", "distric-old.tgz", TARBALL, "npm install ./distric-library/"),
+        arguments("vertx", "io/distric/distric-vertx/old/distric-vertx-old.jar", JAR, "pom.xml"));
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"JAVA", "VERTX"})
-  void shouldBuildTheJavaLibraryOfACheckoutFirst(ProjectLanguage language) throws Exception {
+  @MethodSource("updates")
+  void shouldReplaceOnlyTheLibrary(String language, String old, String present, String step)
+      throws IOException {
     // given
-    create(dir.resolve("verticles/pom.xml"));
-    Installation checkout = new Installation(dir.resolve("verticles/target/distric.jar"));
+    create(dir.resolve("distric-library/" + old));
+    create(dir.resolve("distric-library/own.tgz"));
 
     // when
-    List<String> commands =
-        new ProjectTemplate(language, checkout, Path.of("shop")).commands("", "/none");
+    int exit = run("init --update-library --lang " + language + " " + dir);
 
     // then
-    assertEquals(
-        List.of(
-            dir + "/scripts/libraries " + dir + "/target/libraries java",
-            "export PATH=" + dir + ":\"$PATH\"",
-            "cd shop"),
-        commands);
-    assertEquals(dir.resolve("runtime/clients/python"), checkout.library(ProjectLanguage.PYTHON));
+    assertEquals(0, exit, console::err);
+    assertEquals(List.of("distric-library/" + present, "distric-library/own.tgz"), files(dir));
+    assertTrue(console.out().contains(step), console::out);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"%s", "--lang c %s", "--lang java %s/missing"})
+  void shouldRefuseAnUpdateWithoutAProjectThatHasALibrary(String words) throws IOException {
+    // when
+    int exit = run("init --update-library " + words.replace("%s", dir.toString()));
+
+    // then
+    assertEquals(2, exit);
+    assertEquals(List.of(), files(dir));
   }
 
   @Test
-  void shouldSayWhereAPlainJarNeedsItsLibraries() {
+  void shouldWriteNothingWithoutTheLibraryOfThisVersion() throws IOException {
     // given
-    Installation jar = new Installation(dir.resolve("downloads/distric.jar"));
+    Files.delete(libraries.resolve("typescript/" + TARBALL));
 
     // when
-    CliException refusal =
-        assertThrows(CliException.class, () -> jar.library(ProjectLanguage.TYPESCRIPT));
+    int exit = run("init --lang typescript " + dir);
 
     // then
-    assertTrue(refusal.getMessage().contains(dir + "/downloads/libraries/typescript"));
+    assertEquals(2, exit);
+    assertTrue(console.err().contains(libraries + "/typescript"), console::err);
+    assertEquals(List.of(), files(dir));
+  }
+
+  @Test
+  void shouldPutTheProgramOfAPackageOnThePath() throws IOException {
+    // given
+    Path home = dir.resolve("opt/R&D tools");
+    create(home.resolve("bin/distric"));
+    Installation installed = new Installation(home.resolve("lib/distric.jar"));
+    ProjectTemplate java = new ProjectTemplate(ProjectLanguage.JAVA, installed, Path.of("."));
+
+    // when
+    List<String> commands = java.commands("```sh\nmvn test\n```\nmore", dir.toString());
+
+    // then
+    assertEquals(
+        List.of("export PATH='" + home.resolve("bin") + "':\"$PATH\"", "mvn test"), commands);
+  }
+
+  /** Without the option, a checkout would build its libraries, which needs Python and npm. */
+  private int run(String init) {
+    return console.run(init + " --libraries " + libraries);
+  }
+
+  private static List<String> files(Path folder) throws IOException {
+    try (Stream<Path> all = Files.walk(folder)) {
+      return all.filter(Files::isRegularFile)
+          .map(it -> folder.relativize(it).toString())
+          .sorted()
+          .toList();
+    }
   }
 
   private static Path create(Path file) throws IOException {
