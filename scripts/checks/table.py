@@ -21,7 +21,7 @@ NEEDS = {
     "linux": '[ "$(uname)" = Linux ]',
     "root": '[ "$(id -u)" = 0 ]',
     "loop-disks": "losetup --find && command -v mkfs.ext4 && command -v fsfreeze",
-    **{name: f"command -v {name}" for name in ("npm", "openssl", "dpkg-deb")},
+    **{name: f"command -v {name}" for name in ("npm", "openssl", "dpkg-deb", "curl", "gpg")},
     **{
         file.name.removeprefix("find-"): f"config/tools/{file.name}"
         for file in (ROOT / "config/tools").glob("find-*")
@@ -226,9 +226,10 @@ SHARDS = [
     # The jar has the commit, which can have changed since an earlier build although no file has.
     Shard("release", "packages",
           "config/tools/build; scripts/release --unchecked;"
-          " scripts/package-test --jar verticles/target/distric.jar",
-          "linux npm openssl dpkg-deb python bwrap chromium code-server syft tini authorities"
-          " build"),
+          " scripts/package-test --jar verticles/target/distric.jar;"
+          " scripts/publication-test target/release",
+          "linux npm openssl curl gpg dpkg-deb python bwrap chromium code-server syft tini"
+          " authorities cc make twine verdaccio skopeo docker-registry build"),
     Shard("hosts", "packages", "scripts/hosts-test --jar verticles/target/distric.jar",
           "linux root dpkg-deb host-programs python authorities build", exclusive=True),
     Shard("agent", "packages", "scripts/agent-test --jar verticles/target/distric.jar",
