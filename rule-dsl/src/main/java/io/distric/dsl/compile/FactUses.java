@@ -4,11 +4,13 @@ import io.distric.dsl.ast.Configured;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.expand.FactReads;
+import io.distric.dsl.expand.WindowDefinition;
 import io.distric.dsl.expand.WindowRead;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The windows and live tables of a catalog, and the places where its rules read windows.
@@ -38,6 +40,20 @@ record FactUses(List<Configured> windows, FactReads facts, Map<String, List<Wind
   /** Returns the rules in the form that is compiled. */
   List<Rule> resolved(List<Rule> rules) {
     return rules.stream().map(facts::resolved).toList();
+  }
+
+  /** Returns each read once, in an order that does not depend on the order of changes. */
+  List<WindowRead> differentReads() {
+    Map<String, WindowRead> different = new TreeMap<>();
+    reads.values().stream()
+        .flatMap(List::stream)
+        .forEach(read -> different.put(read.name() + "\n" + read.on(), read));
+    // A read can be from an earlier catalog version, in which a macro had another meaning.
+    Map<String, WindowDefinition> current = new HashMap<>();
+    facts.windows().forEach(window -> current.put(window.name(), window));
+    return different.values().stream()
+        .map(read -> read.of(current.getOrDefault(read.window().name(), read.window())))
+        .toList();
   }
 
   private static FactUses with(Model model, Map<String, List<WindowRead>> all, List<Rule> rules) {

@@ -1,19 +1,23 @@
 package io.distric.dsl.compile;
 
 import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.FactNames;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Scores;
 import io.distric.dsl.ast.StartOptions;
 import io.distric.dsl.expand.Calls;
+import io.distric.dsl.expand.WindowRead;
 import io.distric.dsl.explain.RuleJudge;
+import io.distric.dsl.input.KeyPart;
 import io.distric.dsl.input.NumberField;
 import io.distric.dsl.input.NumberFields;
 import io.distric.dsl.input.SetField;
 import io.distric.dsl.input.ValidityTests;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.match.rule.Admission;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -96,6 +100,18 @@ record RuleDemands(Set<NumberField> numbers, Map<String, Demand> special) {
             name -> scores.contains(name) ? Scores.START : environment.constant(name));
   }
 
+  private static List<KeyPart> keys(Environment environment, FactUses uses) {
+    List<KeyPart> keys = new ArrayList<>();
+    for (WindowRead read : uses.differentReads()) {
+      Optional<String> on = read.messages();
+      for (Expr part : read.keyParts()) {
+        var fields = NumberFields.ofKey(part, environment.fields(on), environment::constant);
+        keys.add(new KeyPart(read.name(), on, part, fields));
+      }
+    }
+    return keys;
+  }
+
   /** Returns the checks of a matcher, and assigns slots to their fields. */
   Admission admission(Environment environment, FactUses uses, SlotTable slots) {
     if (!environment.isUpgraded()) {
@@ -108,6 +124,8 @@ record RuleDemands(Set<NumberField> numbers, Map<String, Demand> special) {
     Function<Rule, Set<NumberField>> search = search(environment, slots);
     Set<NumberField> fields = new HashSet<>(numbers);
     windows.forEach(window -> fields.addAll(search.apply(window)));
+    List<KeyPart> keys = keys(environment, uses);
+    keys.forEach(key -> fields.addAll(key.fields()));
     Set<Demand> all = new HashSet<>(special.values());
     Set<String> enforced =
         environment.schemas().stream()
@@ -121,7 +139,7 @@ record RuleDemands(Set<NumberField> numbers, Map<String, Demand> special) {
             environment.values(),
             slots.scores().keySet(),
             uses.facts(),
-            windows,
+            new RuleJudge.Windows(windows, keys),
             search),
         environment.schemas(),
         enforced,

@@ -20,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Compiles the windows of a catalog, and the keys by which its rules read them. */
@@ -29,7 +28,6 @@ final class WindowCompiler {
   private final Environment environment;
   private final SlotTable slots;
   private final DispatchClassWriter writer = new DispatchClassWriter(SLOTS);
-  private final Map<String, WindowDefinition> definitions = new HashMap<>();
   private final Map<String, Source> own = new HashMap<>();
 
   /** The derived values that rules read, by the names of their windows. */
@@ -45,12 +43,7 @@ final class WindowCompiler {
     List<Source> sources = new ArrayList<>();
     uses.reads().values().stream().flatMap(List::stream).forEach(compiler::addDerived);
     uses.facts().windows().forEach(window -> sources.add(compiler.counting(window)));
-    // Many rules make the same read. The order must not depend on the order of changes.
-    TreeMap<String, WindowRead> different = new TreeMap<>();
-    uses.reads().values().stream()
-        .flatMap(List::stream)
-        .forEach(read -> different.put(read.name() + "\n" + read.on(), read));
-    different.values().forEach(read -> sources.add(compiler.reading(read)));
+    uses.differentReads().forEach(read -> sources.add(compiler.reading(read)));
     RuleCode code = RuleCompiler.load(compiler.writer);
     return new CompiledWindows(sources, code, uses.facts().liveTables());
   }
@@ -64,7 +57,6 @@ final class WindowCompiler {
   private Source counting(WindowDefinition window) {
     WindowCodec codec =
         codec(window, List.copyOf(derived.getOrDefault(window.name(), new TreeSet<>())));
-    definitions.put(window.name(), window);
     RuleNameWriter names = names(window.on());
     int where =
         window
@@ -93,17 +85,14 @@ final class WindowCompiler {
 
   /** Without a key, a rule reads the key of the message, also if the window does not count it. */
   private Source reading(WindowRead read) {
-    // The read can be from an earlier catalog version, in which a macro had another meaning.
-    WindowDefinition window = definitions.getOrDefault(read.window().name(), read.window());
-    boolean ownKey = read.key().isEmpty() && !window.keys().isEmpty();
-    Optional<String> on = ownKey && window.on().isPresent() ? window.on() : read.on();
-    List<Expr> key = read.key().map(WindowDefinition::parts).orElse(window.keys());
+    WindowDefinition window = read.window();
+    Optional<String> on = read.messages();
     Source counted = own.get(window.name());
     return new Source(
         read.name(),
         counted == null ? codec(window, List.of()) : counted.window(),
         schema(on),
-        values(key, names(ownKey ? window.on() : on)),
+        values(read.keyParts(), names(read.hasOwnKey() ? window.on() : on)),
         null,
         counted == null ? null : counted.timing());
   }

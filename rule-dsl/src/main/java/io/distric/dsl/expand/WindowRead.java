@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.meaning.Meaning;
 import io.distric.dsl.print.ExpressionPrinter;
 import io.distric.dsl.source.Span;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -25,6 +26,26 @@ public record WindowRead(
   /** The label, if it is {@linkplain WindowDefinition#isDerived derived}. */
   public Optional<String> derived() {
     return label.filter(window::isDerived);
+  }
+
+  /** Returns the same read of another version of its window. */
+  public WindowRead of(WindowDefinition version) {
+    return new WindowRead(version, key, label, on, span);
+  }
+
+  /** The expressions of the key. */
+  public List<Expr> keyParts() {
+    return key.map(WindowDefinition::parts).orElse(window.keys());
+  }
+
+  /** Whether the rule reads the key that the window gives the message itself. */
+  public boolean hasOwnKey() {
+    return key.isEmpty() && !window.keys().isEmpty();
+  }
+
+  /** The schema of the messages for which the read has values; empty for all messages. */
+  public Optional<String> messages() {
+    return hasOwnKey() && window.on().isPresent() ? window.on() : on;
   }
 
   /** The name of the values among the facts of a message, such as {@code failures[user]}. */

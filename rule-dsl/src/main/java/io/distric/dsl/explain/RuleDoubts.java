@@ -46,6 +46,7 @@ final class RuleDoubts {
   /** The values that should be numbers, with the JSON pointers of their fields. */
   private final Map<Value, String> suspects = new LinkedHashMap<>();
 
+  /** The doubts about the values of lets and of windows. */
   private final Map<String, Optional<Violation>> lets = new HashMap<>();
 
   /** The conversions that have failed in lets. They count only where a let is compared. */
@@ -59,8 +60,14 @@ final class RuleDoubts {
    *
    * @param reader names the rule or window
    * @param names the names before the variables of the rule
+   * @param wrongKeys the reasons why windows have no values, by the names of these values
    */
-  RuleDoubts(String reader, Set<NumberField> numbers, RuleVariables names) {
+  RuleDoubts(
+      String reader,
+      Set<NumberField> numbers,
+      RuleVariables names,
+      Map<String, Violation> wrongKeys) {
+    wrongKeys.forEach((name, why) -> lets.put(name, Optional.of(why)));
     this.reader = reader;
     this.numbers = numbers;
     this.evaluator = new Evaluator(names);

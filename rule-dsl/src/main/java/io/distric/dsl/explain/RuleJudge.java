@@ -10,6 +10,7 @@ import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.Scores;
 import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.expand.FactReads;
+import io.distric.dsl.input.KeyPart;
 import io.distric.dsl.input.NumberField;
 import io.distric.dsl.match.Violation;
 import io.distric.dsl.match.rule.ChainProgress;
@@ -19,6 +20,7 @@ import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueBudget;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,23 +35,36 @@ public final class RuleJudge implements Judge {
   private final Map<String, TrainedModel> models = new HashMap<>();
   private final Map<String, Value> values;
   private final FactReads reads;
-  private final List<Rule> windows;
+  private final Windows windows;
   private final Set<String> scores;
   private final Function<Rule, Set<NumberField>> numbers;
+
+  /**
+   * The windows of a catalog.
+   *
+   * @param counting a rule for each window
+   * @param keys the keys by which rules read the windows
+   */
+  public record Windows(List<Rule> counting, List<KeyPart> keys) {
+
+    public Windows {
+      counting = List.copyOf(counting);
+      keys = List.copyOf(keys);
+    }
+  }
 
   /**
    * Creates the judge of a catalog.
    *
    * @param shared has the schemas, decisions and models
    * @param values the constants, lists and tables
-   * @param windows a rule for each window
    */
   public RuleJudge(
       Model shared,
       Map<String, Value> values,
       Set<String> scores,
       FactReads reads,
-      List<Rule> windows,
+      Windows windows,
       Function<Rule, Set<NumberField>> numbers) {
     shared.schemas().forEach(it -> schemas.put(it.name(), it));
     shared.decisions().stream()
@@ -58,16 +73,16 @@ public final class RuleJudge implements Judge {
     shared.models().forEach(it -> models.put(FactNames.ofDecision(it.name()), it));
     this.values = Map.copyOf(values);
     this.reads = reads;
-    this.windows = List.copyOf(windows);
+    this.windows = windows;
     this.scores = Set.copyOf(scores);
     this.numbers = numbers;
   }
 
   @Override
   public List<Violation> ofWindows(Received message) {
-    return windows.stream()
+    return windows.counting().stream()
         .filter(window -> sees(window, message.view().schemas()))
-        .flatMap(window -> doubt("window", window, names(message), message).stream())
+        .flatMap(window -> doubt("window", window, names(message), message, Map.of()).stream())
         .limit(1)
         .toList();
   }
@@ -80,15 +95,16 @@ public final class RuleJudge implements Judge {
       names = names.withScore(score, Scores.START);
     }
     List<String> own = message.view().schemas();
+    Map<String, Violation> wrongKeys = wrongKeys(names, message);
     List<Rule> stopping = new ArrayList<>();
     for (Rule rule : rules) {
       if (!sees(rule, own)
-          || (!matched.contains(rule.id()) && isExcluded(rule, names))
+          || (!matched.contains(rule.id()) && isExcluded(rule, names, wrongKeys.keySet()))
           || !chains.admits(rule.id())
           || stopping.stream().anyMatch(it -> Explainer.stops(it, rule, message.view()))) {
         continue;
       }
-      Optional<Violation> doubt = doubt("rule", rule, names, message);
+      Optional<Violation> doubt = doubt("rule", rule, names, message, wrongKeys);
       if (doubt.isPresent()) {
         return List.of(doubt.get());
       }
@@ -119,26 +135,53 @@ public final class RuleJudge implements Judge {
         .withDecisions(decisions, models);
   }
 
+  /** Returns the fields whose type leaves windows without a key, by the names of their values. */
+  private Map<String, Violation> wrongKeys(RuleVariables names, Received message) {
+    Map<String, Violation> wrong = new HashMap<>();
+    for (KeyPart key : windows.keys()) {
+      Map<Value, String> suspects = new LinkedHashMap<>();
+      if (key.on().map(message.view().schemas()::contains).orElse(true)) {
+        key.fields().forEach(field -> field.collect(message.fields(), suspects));
+      }
+      if (suspects.isEmpty()) {
+        continue;
+      }
+      Evaluator evaluator = new Evaluator(names.with(List.of(), key.on().map(schemas::get)));
+      Value value = ValueBudget.call(bytesMax(message), () -> evaluator.value(key.value()));
+      if (Comparison.isAbsent(value) || NumberField.Use.KEY.suspects(value)) {
+        String pointer = suspects.getOrDefault(value, suspects.values().iterator().next());
+        String reason =
+            "must not be a list or an object, because window '"
+                + key.read()
+                + "' uses it as its key";
+        wrong.putIfAbsent(FactNames.ofWindow(key.read()), new Violation(pointer, reason));
+      }
+    }
+    return wrong;
+  }
+
   private static boolean sees(Rule rule, List<String> own) {
     return rule.on().map(own::contains).orElse(true);
   }
 
   /** Skips most rules of a large catalog quickly, such as those for another customer. */
-  private static boolean isExcluded(Rule rule, RuleVariables names) {
+  private static boolean isExcluded(Rule rule, RuleVariables names, Set<String> doubted) {
     return rule.lets().isEmpty()
         && rule.when().isPresent()
-        && failsWithoutDoubt(rule.when().get(), names);
+        && failsWithoutDoubt(rule.when().get(), names, doubted);
   }
 
-  private static boolean failsWithoutDoubt(Expr condition, RuleVariables names) {
+  private static boolean failsWithoutDoubt(
+      Expr condition, RuleVariables names, Set<String> doubted) {
     if (!(condition instanceof Expr.Binary(var operator, var left, var right, _))) {
       return false;
     }
     if (operator == Expr.BinaryOperator.AND) {
-      return failsWithoutDoubt(left, names) || failsWithoutDoubt(right, names);
+      return failsWithoutDoubt(left, names, doubted) || failsWithoutDoubt(right, names, doubted);
     }
     if (operator != Expr.BinaryOperator.EQUAL
         || !(left instanceof Expr.Path path && !RuleVariables.isMany(path))
+        || doubted.contains(path.head())
         || !(right instanceof Expr.Literal(var wanted, _))) {
       return false;
     }
@@ -151,9 +194,15 @@ public final class RuleJudge implements Judge {
         : Comparison.isAbsent(value) && !Comparison.isAbsent(wanted);
   }
 
-  private Optional<Violation> doubt(String kind, Rule rule, RuleVariables names, Received message) {
+  private Optional<Violation> doubt(
+      String kind,
+      Rule rule,
+      RuleVariables names,
+      Received message,
+      Map<String, Violation> wrongKeys) {
     RuleVariables typed = names.with(List.of(), rule.on().map(schemas::get));
-    RuleDoubts doubts = new RuleDoubts(kind + " '" + rule.id() + "'", numbers.apply(rule), typed);
+    RuleDoubts doubts =
+        new RuleDoubts(kind + " '" + rule.id() + "'", numbers.apply(rule), typed, wrongKeys);
     // A message that violates its schema gets this far only if the author or operator handles it.
     List<String> known = message.view().violations().stream().map(Violation::pointer).toList();
     return ValueBudget.call(bytesMax(message), () -> doubts.in(rule))

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An undeclared field that a rule uses as a number.
+ * An undeclared field that a rule uses as a number, or in another way that needs a certain type.
  *
  * @param path begins with a name, and can contain {@code [*]}
  */
 public record NumberField(List<Segment> path, Use use) {
 
-  /** How certain it is that the field must be a number. */
+  /** The type that the field needs, and how certain this is. */
   public enum Use {
     /** As in {@code amount > 1000}. */
     NUMBER,
@@ -26,15 +26,18 @@ public record NumberField(List<Segment> path, Use use) {
     /** As in {@code code == 17}, which is simply false for {@code "none"}. */
     EQUAL,
     /** As in {@code number(amount) > 1000}, also for a declared text. An empty one is absent. */
-    CONVERTED;
+    CONVERTED,
+    /** As in {@code key card} of a window, which cannot be a list or an object. */
+    KEY;
 
-    /** Whether a value can be a number in a wrong form. */
+    /** Whether a value can have a wrong type for this use. */
     public boolean suspects(Value value) {
       if (value instanceof Value.Num || Comparison.isAbsent(value)) {
         return false;
       }
       return switch (this) {
         case NUMBER -> true;
+        case KEY -> value instanceof Value.Items || value instanceof Value.Fields;
         case ORDERED -> !(value instanceof Value.Text(var text) && Times.resemblesTime(text));
         case EQUAL -> value instanceof Value.Text(var text) && isNumeral(text);
         case CONVERTED ->
@@ -74,7 +77,7 @@ public record NumberField(List<Segment> path, Use use) {
     };
   }
 
-  /** Adds the values of this field that are no numbers, each with its first JSON pointer. */
+  /** Adds the values of this field that are suspect, each with its first JSON pointer. */
   public void collect(Value message, Map<Value, String> suspects) {
     collect(message, 0, "", suspects);
   }

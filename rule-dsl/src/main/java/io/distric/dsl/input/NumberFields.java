@@ -36,6 +36,19 @@ public final class NumberFields {
           Expr.BinaryOperator.GREATER,
           Expr.BinaryOperator.GREATER_OR_EQUAL);
 
+  /** The functions that give another form of the text in their first argument. */
+  private static final Set<Builtin> TEXT_EDITS =
+      Set.of(
+          Builtin.LOWER,
+          Builtin.UPPER,
+          Builtin.TRIM,
+          Builtin.NORMALIZE,
+          Builtin.SUBSTRING,
+          Builtin.REPLACE,
+          Builtin.PAD_LEFT,
+          Builtin.PAD_RIGHT,
+          Builtin.NUMBER);
+
   private static final Origin MESSAGE = new Origin(Kind.OTHER, List.of(List.of()), List.of());
 
   private final List<Schema.Field> declared;
@@ -120,6 +133,28 @@ public final class NumberFields {
       }
     }
     return search.found;
+  }
+
+  /** Returns the fields that give a part of a window's key its value. See {@link #of}. */
+  public static List<NumberField> ofKey(
+      Expr part, List<Schema.Field> declared, Function<String, @Nullable Value> names) {
+    NumberFields search = new NumberFields(declared, names);
+    search.key(part);
+    return search.found.stream().filter(it -> it.use() == Use.KEY).toList();
+  }
+
+  private void key(Expr part) {
+    switch (part) {
+      case Expr.Call call
+          when Builtin.named(call.function()).filter(TEXT_EDITS::contains).isPresent() ->
+          key(call.arguments().getFirst());
+      case Expr.Binary(var operator, var left, var right, _)
+          when operator == Expr.BinaryOperator.COALESCE || operator == Expr.BinaryOperator.ADD ->
+          List.of(left, right).forEach(this::key);
+      case Expr.Conditional(_, var then, var otherwise, _) ->
+          List.of(then, otherwise).forEach(this::key);
+      default -> note(visit(part, Map.of()), Use.KEY);
+    }
   }
 
   /** Whether a function takes only numbers, or lists of numbers. */

@@ -243,6 +243,44 @@ final class WrongTypesTest {
     assertEquals(refused ? "refused /a" : "", Judged.of(rules, message).result());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          key c            | when w.count > 9                   | {'c':['1']}       | refused /c
+          key c            | when w.count == 9                  | {'c':{'n':1}}     | refused /c
+          key c            | when (w.count ?? 0) > 9            | {'c':[]}          | refused /c
+          key c            | let n = w.count  when n > 9        | {'c':[1]}         | refused /c
+          key c            | reply { n: w.count }               | {'c':[1]}         | refused /c
+          key t, u.c       | when w.count > 9                   | {'t':1,'u':{'c':[1]}} | refused /u/c
+          key lower(c)     | when w.count > 9                   | {'c':['A']}       | refused /c
+          key t ?? c       | when w.count > 9                   | {'c':[1]}         | refused /c
+          key t            | when w[c].count > 9                | {'c':[1]}         | refused /c
+          key c  where t   | when w.count > 9                   | {'c':[1]}         | refused /c
+          key t ?? c       | when w.count > 9                   | {'c':[1],'t':1}   | ``
+          key c[0]         | when w.count > 9                   | {'c':[]}          | ``
+          key join(c, ",") | when w.count > 9                   | {'c':['1']}       | ``
+          key c            | when w.count > 9                   | {}                | ``
+          key c            | when w.count > 9                   | {'c':null}        | ``
+          key c            | when t == "pay" and w.count > 9    | {'c':[1],'t':'x'} | ``
+          key c            | when t == "x" or w.count > 9       | {'c':[1],'t':'x'} | r
+          key c            | shadow true  when w.count > 9      | {'c':[1]}         | ``
+          on M  key k      | when w.count > 9                   | {'k':[1]}         | ``
+          """)
+  void shouldRefuseAListOrObjectAsTheKeyOfAWindowThatARuleNeeds(
+      String window, String rule, String json, String result) throws MalformedMessage {
+    // given
+    String rules =
+        "message M { k: any }  window w { %s  over 1h }  rule r { %s  emit \"x\" }"
+            .formatted(window, rule);
+
+    // then
+    assertEquals(result, Judged.of(rules, json).result());
+    assertEquals("", Judged.of(COMPILER.beforeUpgrade(), rules, json, null).reason());
+  }
+
   @Test
   void shouldRefuseAValueThatDoesNotFitItsColumn() throws MalformedMessage {
     // given

@@ -183,7 +183,12 @@ public final class MessageSlots {
     return budget;
   }
 
-  /** Notes that a decision, a model or an option has got a value that it cannot use. */
+  /** Returns false only if a slot has neither a list nor an object. */
+  public boolean mayBeNested(int slot) {
+    return kind(slot) == RAW || kind(slot) == VALUE;
+  }
+
+  /** Notes that a decision, a model, an option or a key has got a value that it cannot use. */
   public void doubt() {
     doubted = true;
   }

@@ -36,7 +36,7 @@ public final class Admission {
   private final Reserved[] reserved;
   private final boolean checksActions;
 
-  /** For each slot, the places in its value that are used as numbers. */
+  /** For each slot, the places in its value that need a certain type. */
   private final Place[][] numbers;
 
   /** A field, and the number of steps of its path that lead to the slot. */
@@ -145,8 +145,15 @@ public final class Admission {
       return;
     }
     for (Place place : numbers[slot]) {
-      if (place.field.hasSuspect(view.slots().value(slot), place.reach)) {
+      boolean isKey = place.field.use() == NumberField.Use.KEY;
+      // Most keys are texts, which would be copied for the test.
+      if ((!isKey || view.slots().mayBeNested(slot))
+          && place.field.hasSuspect(view.slots().value(slot), place.reach)) {
         view.suspect(slot);
+        if (isKey) {
+          // The rules that depend on a key do not read its slot.
+          view.slots().doubt();
+        }
       }
     }
   }
