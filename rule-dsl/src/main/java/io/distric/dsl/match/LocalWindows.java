@@ -33,6 +33,10 @@ public final class LocalWindows {
   private List<String> withoutKey = List.of();
   private WindowRequest last = WindowRequest.NONE;
   private long lastTime;
+
+  /** Whether the state lacks the last message, because the rules can still refuse it. */
+  private boolean deferred;
+
   private List<String> withoutTime = List.of();
 
   /** Creates empty windows that may take 512 MiB, or a third of the heap if that is less. */
@@ -60,6 +64,7 @@ public final class LocalWindows {
 
   /** Does the same for {@linkplain WindowPlan#only some windows} of a matcher. */
   public Value.Fields countIn(WindowPlan plan, MessageView message, long timeMillis) {
+    countDeferred();
     WindowRequest request = plan.request(message, hasher, timeMillis);
     withoutKey = plan.withoutKey(message, request);
     last = request;
@@ -75,14 +80,15 @@ public final class LocalWindows {
         withoutTime.add(access.window().name());
       }
     }
-    Value.Fields values = apply(request, timeMillis);
-    // Expired keys stay while there is room, because later messages can have earlier times.
-    while (state.bytes() > bytesMax) {
-      if (state.expire(timeMillis, 1) == 0) {
-        evicted += state.evict(bytesMax);
-      }
+    deferred = plan.isSuspect(message);
+    return deferred ? peek(request, timeMillis) : apply(request, timeMillis);
+  }
+
+  private void countDeferred() {
+    if (deferred) {
+      deferred = false;
+      var _ = apply(last, lastTime);
     }
-    return values;
   }
 
   private Value.Fields apply(WindowRequest request, long timeMillis) {
@@ -94,7 +100,24 @@ public final class LocalWindows {
     for (WindowRequest.Named named : request.names()) {
       values.put(named.name(), results.get(named.access()).apply(named.window()));
     }
+    // Expired keys stay while there is room, because later messages can have earlier times.
+    while (state.bytes() > bytesMax) {
+      if (state.expire(timeMillis, 1) == 0) {
+        evicted += state.evict(bytesMax);
+      }
+    }
     return new Value.Fields(values);
+  }
+
+  /**
+   * Notes that the rules have refused the last message. As on a node, it then counts in no window
+   * if it {@linkplain WindowPlan#isSuspect has a value of a wrong type}.
+   */
+  public void refuse() {
+    if (deferred) {
+      deferred = false;
+      last = WindowRequest.NONE;
+    }
   }
 
   /**
@@ -103,13 +126,18 @@ public final class LocalWindows {
    * @param windows the result of {@link Matches#uncounts} for this message
    */
   public void uncount(List<String> windows) {
+    countDeferred();
     last.countingIn(windows).forEach(access -> state.uncount(access, lastTime));
     last = WindowRequest.NONE;
   }
 
   /** Returns the same values as {@link #count}, but changes nothing. */
   public Value.Fields peek(Matcher matcher, MessageView message, long timeMillis) {
-    WindowRequest request = matcher.windows().request(message, hasher, timeMillis);
+    countDeferred();
+    return peek(matcher.windows().request(message, hasher, timeMillis), timeMillis);
+  }
+
+  private Value.Fields peek(WindowRequest request, long timeMillis) {
     return request.values(
         request.accesses().stream().map(it -> state.peek(it, timeMillis)).toList());
   }

@@ -58,6 +58,14 @@ public interface WindowPlan {
     return List.of();
   }
 
+  /**
+   * Whether a message has a value of a wrong type, for which a rule can refuse it. The rules should
+   * then be tried before windows count it. Call this method after {@link #request}.
+   */
+  default boolean isSuspect(MessageView message) {
+    return false;
+  }
+
   /** Returns the number of fields in the key of a window, or -1 if there is no such window. */
   int keySize(String window);
 

@@ -76,6 +76,9 @@ final class TestMessages {
     Matches matches = matcher.newMatches();
     Observation seen =
         Observation.of(matcher, message, type, sender, now, facts, matches, List.of());
+    if (seen.refusal().isPresent()) {
+      windows.refuse();
+    }
     wasCounted = windows.wasCounted();
     windows.uncount(matches.uncounts());
     return seen;

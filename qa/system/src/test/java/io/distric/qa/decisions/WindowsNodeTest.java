@@ -30,6 +30,8 @@ final class WindowsNodeTest {
       rule hide { on Payment  priority 20  remove card }
       rule many { on Payment  when per_card.count > 2  reply { seen: per_card.count } }
       rule large { on Payment  when amount > 1000 and per_card.count > 0  run check { seen: per_card.count } }
+      window tips { key tipper  over 1h  max top: 1 }
+      rule tip { priority 5  when tips.count > 1 and tip > 5  reply { seen: tips.count } }
       table blocked key card live
       rule ping { when ping is present  reply { pong: ping } }
       workflow check { input { seen: int }  task look: core.echo { seen: input.seen } }
@@ -80,6 +82,26 @@ final class WindowsNodeTest {
         run(node, 0, "window show per_card batch").startsWith("count: 3\nspent: 7\ndistric: note"));
     assertTrue(run(node, 0, "window show pairs batch 4").startsWith("count: 1\ndistric: note"));
     assertTrue(run(node, 1, "window show pairs batch").contains("one value for each field"));
+  }
+
+  @Test
+  void shouldNotCountAMessageThatARuleRefusesForAWrongType() throws Exception {
+    // given
+    assertEquals(202, tip("w1", "ann", "9").statusCode(), "no rule depends on the first tip");
+
+    // when
+    HttpResponse<String> wrongTip = tip("w2", "ann", "9");
+    HttpResponse<String> wrongKey = tip("w2", List.of("ann"), 9);
+    HttpResponse<String> corrected = tip("w2", "ann", 9);
+
+    // then
+    assertEquals(422, wrongTip.statusCode(), wrongTip::body);
+    assertEquals(422, wrongKey.statusCode(), wrongKey::body);
+    assertEquals(JsonObject.of("seen", 2), LocalNode.object(corrected).getJsonObject("reply"));
+  }
+
+  private static HttpResponse<String> tip(String id, Object tipper, Object tip) throws Exception {
+    return node.send(JsonObject.of("message_id", id, "tipper", tipper, "tip", tip).encode());
   }
 
   @Test

@@ -139,6 +139,11 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
     return names;
   }
 
+  @Override
+  public boolean isSuspect(MessageView message) {
+    return ((SlotView) message).isSuspect();
+  }
+
   private static boolean applies(Source source, MessageSlots slots) {
     return source.schema().isIn(slots);
   }

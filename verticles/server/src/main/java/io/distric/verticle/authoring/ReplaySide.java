@@ -161,6 +161,7 @@ final class ReplaySide {
     view.setFacts(new Facts(LazyFields.from(values), rows));
     matcher.match(view, matches);
     if (view.isRefused()) {
+      windows.refuse();
       refused.add(input.name() + ", at " + view.violations().getFirst().pointer());
     }
     List<String> uncounts = matches.uncounts();

@@ -147,7 +147,9 @@ final class WindowInputs {
             ? withBasis(id, request, windowed, message, deadline)
             : new MessageFacts(id, request, windowed, catalog.version(), deadline);
     facts.decoded = decoded;
-    completeWithoutLog(facts, partition);
+    boolean isSuspect =
+        catalog.matcher().windows().isSuspect(view) && !EndpointIds.isKnown(message, partitions);
+    completeWithoutLog(facts, partition, isSuspect);
     batch.add(position, facts);
     return facts;
   }
@@ -218,7 +220,7 @@ final class WindowInputs {
   }
 
   /** Completes a message that does not go to the log. */
-  private void completeWithoutLog(MessageFacts facts, int partition) {
+  private void completeWithoutLog(MessageFacts facts, int partition, boolean isSuspect) {
     WindowedMessage message = facts.windowed;
     if (message.accesses().isEmpty()) {
       facts.complete(NO_VALUES);
@@ -237,39 +239,51 @@ final class WindowInputs {
       facts.refuse(refusal);
     } else if (message.receivedAt() - message.time() > parts.latenessMillis()) {
       parts.late().increment();
-      WindowState empty = new WindowState();
-      facts.complete(
-          new WindowValues(
-              0,
-              message.accesses().stream().map(it -> empty.apply(it, message.time())).toList(),
-              false));
+      facts.complete(valuesAlone(message));
     } else {
-      checkRoom(facts, partition);
+      tryRules(facts, partition, isSuspect);
     }
   }
 
+  /** Returns the values of windows that have only this message. */
+  private static WindowValues valuesAlone(WindowedMessage message) {
+    WindowState empty = new WindowState();
+    return new WindowValues(
+        0, message.accesses().stream().map(it -> empty.apply(it, message.time())).toList(), false);
+  }
+
   /**
-   * Tries the rules with the values of this replica, so that windows do not count a message that
-   * its partition would refuse. Decisions alone need no partition.
+   * Tries the rules with the values of this replica, so that windows do not count a message that a
+   * rule or its partition would refuse. Decisions alone need no partition.
+   *
+   * @param isSuspect whether the message has a value of a wrong type
    */
-  private void checkRoom(MessageFacts facts, int partition) {
+  private void tryRules(MessageFacts facts, int partition, boolean isSuspect) {
     // Only the leader knows the reserve for the messages of workflows. Their repetitions count
     // once.
     boolean full =
         parts.access().partitionIsFull().test(partition)
             && !facts.windowed.client().equals(Client.WORKFLOWS);
     Optional<StartLimits.Reached> limit = parts.access().startLimit().apply(partition);
-    if (!full && limit.isEmpty()) {
+    boolean lacksRoom = full || limit.isPresent();
+    if (!lacksRoom && !isSuspect) {
       return;
     }
-    facts.previewed = true;
-    // Counting brings a key back from the disk, so its next message is tried.
-    WindowValues values =
-        parts.access().log().machine().previewInMemory(facts.windowed).orElse(null);
-    if (values == null || values.conflict()) {
+    facts.previewed = lacksRoom;
+    Optional<WindowValues> preview = parts.access().log().machine().previewInMemory(facts.windowed);
+    WindowValues values = preview.orElseGet(() -> valuesAlone(facts.windowed));
+    if (values.conflict() || (preview.isEmpty() && !isSuspect)) {
       return;
     }
     Matches expected = match(facts, values);
+    if (isSuspect && view.isRefused()) {
+      facts.refuse(Refusals.of(view.violations()));
+      return;
+    }
+    // Counting brings a key back from the disk, so its next message is tried for room.
+    if (!lacksRoom || preview.isEmpty()) {
+      return;
+    }
     if (parts.access().starts(expected, partition, id -> full || limit.orElseThrow().refuses(id))) {
       facts.uncounted = true;
       facts.complete(values);

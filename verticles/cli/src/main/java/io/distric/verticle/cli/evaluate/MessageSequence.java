@@ -76,6 +76,9 @@ final class MessageSequence {
   /** Evaluates the rules for the last message, and takes it out of the windows that they name. */
   void match(Matches matches) {
     matcher.match(view, matches);
+    if (view.isRefused()) {
+      windows.refuse();
+    }
     windows.uncount(matches.uncounts());
   }
 
