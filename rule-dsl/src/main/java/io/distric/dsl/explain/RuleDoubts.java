@@ -13,6 +13,7 @@ import io.distric.dsl.input.NumberFields;
 import io.distric.dsl.match.Violation;
 import io.distric.dsl.value.Builtin;
 import io.distric.dsl.value.Comparison;
+import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
@@ -45,6 +46,9 @@ final class RuleDoubts {
 
   /** The values that should be numbers, with the JSON pointers of their fields. */
   private final Map<Value, String> suspects = new LinkedHashMap<>();
+
+  /** The same for texts that are durations. Only a comparison of two of them is a doubt. */
+  private final Map<Value, String> durations = new HashMap<>();
 
   /** The doubts about the values of lets and of windows. */
   private final Map<String, Optional<Violation>> lets = new HashMap<>();
@@ -98,7 +102,9 @@ final class RuleDoubts {
 
   private void see(RuleVariables names) {
     evaluator = new Evaluator(names);
-    numbers.forEach(field -> field.collect(names.message(), suspects));
+    for (NumberField field : numbers) {
+      field.collect(names.message(), field.use() == NumberField.Use.PAIRED ? durations : suspects);
+    }
   }
 
   private Optional<Violation> inAction(Effect effect, Rule rule) {
@@ -209,16 +215,33 @@ final class RuleDoubts {
     };
   }
 
-  /** Two texts are a doubt only if they have another order as numbers. */
+  /** Two texts are a doubt only if they have another order as numbers or as durations. */
   private Optional<Violation> inOrder(Expr left, Expr right) {
     Value one = evaluator.value(left);
     Value other = evaluator.value(right);
+    String pointer = durations.get(one);
+    if (pointer != null
+        && durations.containsKey(other)
+        && changesOrder(one, other, Functions::durationOrSame)) {
+      String reason =
+          "is a duration, but "
+              + reader
+              + " compares it as a text; declare the field as a duration";
+      return Optional.of(new Violation(pointer, reason));
+    }
     if (suspects.containsKey(one) && suspects.containsKey(other)) {
-      int asNumbers = Comparison.less(number(one), number(other));
-      boolean differs = asNumbers != Truth.UNKNOWN && asNumbers != Comparison.less(one, other);
-      return differs ? asNumber(left) : Optional.empty();
+      return changesOrder(one, other, RuleDoubts::number) ? asNumber(left) : Optional.empty();
     }
     return besideNumber(List.of(left, right));
+  }
+
+  private static boolean changesOrder(Value one, Value other, Function<Value, Value> conversion) {
+    Value first = conversion.apply(one);
+    Value second = conversion.apply(other);
+    int less = Comparison.less(first, second);
+    return less != Truth.UNKNOWN
+        && (less != Comparison.less(one, other)
+            || Comparison.greater(first, second) != Comparison.greater(one, other));
   }
 
   /** Two texts are joined, and the result is as suspect as they are. */

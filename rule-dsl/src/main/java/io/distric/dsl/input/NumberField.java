@@ -23,6 +23,8 @@ public record NumberField(List<Segment> path, Use use) {
     NUMBER,
     /** As in {@code amount > limit}, where both can also be times. */
     ORDERED,
+    /** As in {@code used > allowed}, where two durations would be compared as texts. */
+    PAIRED,
     /** As in {@code code == 17}, which is simply false for {@code "none"}. */
     EQUAL,
     /** As in {@code number(amount) > 1000}, also for a declared text. An empty one is absent. */
@@ -39,12 +41,18 @@ public record NumberField(List<Segment> path, Use use) {
         case NUMBER -> true;
         case KEY -> value instanceof Value.Items || value instanceof Value.Fields;
         case ORDERED -> !(value instanceof Value.Text(var text) && Times.resemblesTime(text));
+        case PAIRED -> value instanceof Value.Text(var text) && isDuration(text);
         case EQUAL -> value instanceof Value.Text(var text) && isNumeral(text);
         case CONVERTED ->
             !(value instanceof Value.Text(var text) && text.isBlank())
                 && Comparison.isAbsent(
                     Builtin.NUMBER.apply(Value.Missing.MISSING, new Value[] {value}));
       };
+    }
+
+    /** Most of these texts are dates and timestamps, which the first test excludes quickly. */
+    private static boolean isDuration(String text) {
+      return text.indexOf('-', 1) < 0 && Times.length(text).isPresent();
     }
 
     private static boolean isNumeral(String text) {

@@ -339,6 +339,9 @@ public final class NumberFields {
       note(left.or(right), Use.NUMBER);
     } else if (left.kind == Kind.UNKNOWN && right.kind == Kind.UNKNOWN) {
       note(left.or(right), Use.ORDERED);
+      if (!left.fields.isEmpty() && !right.fields.isEmpty()) {
+        note(left.or(right), Use.PAIRED);
+      }
     }
   }
 

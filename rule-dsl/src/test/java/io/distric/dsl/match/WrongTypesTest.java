@@ -73,6 +73,14 @@ final class WrongTypesTest {
           a > CODES[0]                            | {'a':'9000s'}             | refused /a
           a > limits[t].wait                      | {'a':'9000s','t':'gold'}  | r
           a > b                                   | {'a':'10000','b':'900'}   | refused /a
+          a > b                                   | {'a':'1.0','b':'1'}       | refused /a
+          a > b                                   | {'a':'9h','b':'12h'}      | refused /a
+          a > b                                   | {'a':'60m','b':'1h'}      | refused /a
+          a in b..c                               | {'a':'2h','b':'1h','c':'10h'} | refused /a
+          a > b                                   | {'a':'9h','b':'8h'}       | r
+          a > b and t == "x"                      | {'a':'9h','b':'12h'}      |
+          a > b and now() - a < now()             | {'a':'9h','b':'8h'}       | r
+          duration(a) < duration(b)               | {'a':'9h','b':'12h'}      | r
           a > b                                   | {'a':'b','b':'a'}         | r
           a > limits[t].zip                       | {'a':'20000','t':'gold'}  | r
           a > "10000"                             | {'a':'20000'}             | r
