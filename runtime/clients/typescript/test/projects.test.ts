@@ -15,15 +15,14 @@ test("the template installs the packed library, and passes its tests", async (t)
   const folder = temporaryFolder(t);
   const template = join(REPOSITORY, "verticles/cli/src/main/resources/io/distric/verticle/cli/init/typescript");
   // The copy has no scripts, because npm would build the package again while other tests use it.
-  const manifest = JSON.parse(readFileSync(join(PACKAGE, "package.json"), "utf8")) as object;
+  const manifest = JSON.parse(readFileSync(join(PACKAGE, "package.json"), "utf8")) as { version: string };
   write(join(folder, "library/package.json"), JSON.stringify({ ...manifest, scripts: {} }));
   cpSync(join(PACKAGE, "dist"), join(folder, "library/dist"), { recursive: true });
   const tarball = (await run("npm pack ./library", folder)).stdout.trim();
+  cpSync(join(folder, tarball), join(folder, "shop/distric-library", tarball));
   for (const entry of readdirSync(template, { recursive: true, withFileTypes: true }).filter((each) => each.isFile())) {
     const file = join(entry.parentPath, entry.name);
-    const text = readFileSync(file, "utf8")
-      .replaceAll("{{name}}", "shop")
-      .replaceAll("{{library}}", join(folder, tarball));
+    const text = readFileSync(file, "utf8").replaceAll("{{name}}", "shop").replaceAll("{{version}}", manifest.version);
     write(join(folder, "shop", relative(template, file).replace(/\.template$/, "")), text);
   }
 

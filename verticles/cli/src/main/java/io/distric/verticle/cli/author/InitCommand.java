@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -76,7 +77,7 @@ public final class InitCommand implements CliCommand {
   public int run(Session session) throws IOException, CliException {
     Terminal terminal = session.terminal();
     if (updateLibrary) {
-      if (language == null || !language.needsLibrary() || !Files.isDirectory(folder)) {
+      if (language == null || !language.needsLibrary() || !isProject()) {
         throw CliException.usage(
             "--update-library needs the folder of a project, and --lang with python, typescript,"
                 + " java or vertx");
@@ -93,7 +94,11 @@ public final class InitCommand implements CliCommand {
       return ExitCode.OK;
     }
     ProjectTemplate template = new ProjectTemplate(language, Installation.running(), folder);
-    Map<String, String> files = template.files();
+    Map<String, String> files = new LinkedHashMap<>(template.files());
+    Path ignored = folder.resolve(".gitignore");
+    if (Files.exists(ignored, LinkOption.NOFOLLOW_LINKS) && files.remove(".gitignore") != null) {
+      terminal.print(ignored + " exists and is kept; it must not hide " + ProjectLibrary.FOLDER);
+    }
     requireFree(files.keySet());
     if (language.needsLibrary()) {
       requireFree(folder.resolve(ProjectLibrary.FOLDER));
@@ -108,6 +113,11 @@ public final class InitCommand implements CliCommand {
             SecretsConfig.variables().getOrDefault("PATH", ""))
         .forEach(command -> terminal.print("  " + command));
     return ExitCode.OK;
+  }
+
+  private boolean isProject() {
+    return Stream.of("pom.xml", "package.json", "pyproject.toml", ProjectLibrary.FOLDER)
+        .anyMatch(it -> Files.exists(folder.resolve(it)));
   }
 
   private ProjectLibrary copyLibrary(ProjectLanguage chosen, Terminal terminal)

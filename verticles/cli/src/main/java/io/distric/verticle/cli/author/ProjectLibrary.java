@@ -42,7 +42,7 @@ record ProjectLibrary(ProjectLanguage language, Path source, List<Path> files) {
   /** Copies the library into a project, and removes that of any other release. */
   Path copyTo(Path project) throws IOException {
     Path target = project.resolve(FOLDER);
-    for (Path old : list(target, pattern(language, "*"))) {
+    for (Path old : list(target, pattern(language, "[0-9]*"))) {
       Files.delete(target.resolve(old));
     }
     for (Path file : files) {
@@ -59,13 +59,15 @@ record ProjectLibrary(ProjectLanguage language, Path source, List<Path> files) {
     if (language.usesMaven()) {
       return "in pom.xml, set the version of io.distric to " + ProductVersion.text();
     }
-    String tool = language == ProjectLanguage.PYTHON ? "pip" : "npm";
-    return "%s install ./%s/%s".formatted(tool, FOLDER, files.getFirst());
+    // Without the option, pip keeps a snapshot of the same version.
+    String install =
+        language == ProjectLanguage.PYTHON ? "pip install --force-reinstall" : "npm install";
+    return "%s ./%s/%s".formatted(install, FOLDER, files.getFirst());
   }
 
   private static String pattern(ProjectLanguage language, String version) {
     if (language.usesMaven()) {
-      return "io/distric/*/" + version + "/distric-*";
+      return "io/distric/distric-{parent,grpc-api,client,worker,vertx}/" + version + "/distric-*";
     }
     return "distric-" + version + (language == ProjectLanguage.PYTHON ? "-py3-*.whl" : ".tgz");
   }

@@ -186,6 +186,20 @@ final class InitCommandTest {
   }
 
   @Test
+  void shouldKeepTheIgnoredFilesOfARepository() throws IOException {
+    // given
+    Path ignored = Files.writeString(dir.resolve(".gitignore"), "notes/\n");
+
+    // when
+    int exit = run("init --lang python " + dir);
+
+    // then
+    assertEquals(0, exit, console::err);
+    assertEquals("notes/\n", Files.readString(ignored));
+    assertTrue(console.out().contains("must not hide distric-library"), console::out);
+  }
+
+  @Test
   void shouldNameTheLanguagesIfOneIsUnknown() {
     // when
     int exit = console.run("init --lang go " + dir);
@@ -198,9 +212,9 @@ final class InitCommandTest {
 
   static Stream<Arguments> updates() {
     return Stream.of(
-        arguments("python", "distric-old-py3-none-any.whl", WHEEL, "pip install ./distric-"),
-        arguments("typescript", "distric-old.tgz", TARBALL, "npm install ./distric-library/"),
-        arguments("vertx", "io/distric/distric-vertx/old/distric-vertx-old.jar", JAR, "pom.xml"));
+        arguments("python", "distric-1.0-py3-none-any.whl", WHEEL, "reinstall ./distric-"),
+        arguments("typescript", "distric-1.0.tgz", TARBALL, "npm install ./distric-library/"),
+        arguments("vertx", "io/distric/distric-vertx/1.0/distric-vertx-1.0.jar", JAR, "pom.xml"));
   }
 
   @ParameterizedTest
@@ -209,19 +223,25 @@ final class InitCommandTest {
       throws IOException {
     // given
     create(dir.resolve("distric-library/" + old));
-    create(dir.resolve("distric-library/own.tgz"));
+    List<String> own =
+        List.of("distric-helpers-1.0.tgz", "io/distric/distric-task-api/1.0/distric-task-api.jar");
+    for (String file : own) {
+      create(dir.resolve("distric-library/" + file));
+    }
 
     // when
     int exit = run("init --update-library --lang " + language + " " + dir);
 
     // then
     assertEquals(0, exit, console::err);
-    assertEquals(List.of("distric-library/" + present, "distric-library/own.tgz"), files(dir));
+    assertEquals(
+        Stream.concat(own.stream(), Stream.of(present)).sorted().toList(),
+        files(dir.resolve("distric-library")));
     assertTrue(console.out().contains(step), console::out);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"%s", "--lang c %s", "--lang java %s/missing"})
+  @ValueSource(strings = {"%s", "--lang c %s", "--lang java %s", "--lang java %s/missing"})
   void shouldRefuseAnUpdateWithoutAProjectThatHasALibrary(String words) throws IOException {
     // when
     int exit = run("init --update-library " + words.replace("%s", dir.toString()));
