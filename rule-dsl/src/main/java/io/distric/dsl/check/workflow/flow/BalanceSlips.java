@@ -92,8 +92,9 @@ record BalanceSlips(Flow flow, Slips slips) {
     }
   }
 
+  /** A refused task counts as not run, because it has no effect. */
   private boolean canHaveRun(FlowStep task, FlowStep finish) {
-    return !flow.running(task).and(flow.running(finish)).isNever();
+    return !finish.isInRefusalOf(task) && !flow.running(task).and(flow.running(finish)).isNever();
   }
 
   /** Finds {@code post.status == "completed"}. The reader is null for a clause of the workflow. */

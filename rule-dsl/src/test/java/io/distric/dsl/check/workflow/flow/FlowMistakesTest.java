@@ -178,6 +178,42 @@ final class FlowMistakesTest {
     assertEquals(List.of(), codes(steps.formatted("R804")));
   }
 
+  @Test
+  void shouldNotCountARefusedTaskAsAnEffectOfTheRound() {
+    // given
+    String text =
+        """
+        workflow w {
+          steps {
+            repeat r: until r.round > 3 with { max: 9, every: 1d } {
+              carry n: 1 then r.n + 1
+              %s
+              task charge: x.charge on refusal {
+                if r.n == 3 { finish lapsed: {} }
+                task tell: x.tell
+                continue
+              }
+            }
+          }
+        }
+        """;
+
+    // when
+    List<String> alone = cutRounds(text.formatted(""));
+    List<String> behindAnEffect = cutRounds(text.formatted("task book: x.book"));
+
+    // then
+    assertEquals(List.of(), alone);
+    assertEquals(List.of("'book' has had its effect"), behindAnEffect);
+  }
+
+  private static List<String> cutRounds(String text) {
+    return Checker.check(FlowWarningsTest.read("a.distric", text), Sources.of("a.distric")).stream()
+        .filter(it -> it.code().equals("R835"))
+        .map(it -> it.message().replaceAll(".*although ([^;]*).*", "$1"))
+        .toList();
+  }
+
   private static List<String> codes(String steps) {
     String others =
         """
