@@ -517,7 +517,10 @@ public enum EngineFeature {
   IDS_ON_DISK(13),
 
   /** A start with {@code once} needs a claim of its key, and can run in any partition. */
-  CLAIMED_KEYS(13);
+  CLAIMED_KEYS(13),
+
+  /** In new instances, a signal counts for a wait only if it has arrived by its {@code until}. */
+  TIMELY_SIGNALS(13);
 
   /** The level of a new partition, before its first leader raises it. */
   public static final int LEVEL_MIN = 1;

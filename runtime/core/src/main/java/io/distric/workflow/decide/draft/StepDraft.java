@@ -11,6 +11,7 @@ import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.KeyClaims;
 import io.distric.workflow.state.instance.WaitIds;
 import io.distric.workflow.state.steps.NestedRuns;
+import io.distric.workflow.state.steps.RetriedWaits;
 import io.distric.workflow.state.steps.Scheduling;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
@@ -193,7 +194,7 @@ public final class StepDraft {
 
   /** Begins a wait that ends by itself at a time. */
   public void beginWait(long until) {
-    set(TaskState.paused(instance.now(), until));
+    set(RetriedWaits.begun(instance.find(ordinal), instance.now(), until));
     publish(Status.PENDING, null);
   }
 

@@ -19,6 +19,7 @@ import io.distric.workflow.state.instance.InstanceHeader;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.steps.AttemptHistory;
 import io.distric.workflow.state.steps.NestedRuns;
+import io.distric.workflow.state.steps.RetriedWaits;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
 import java.util.BitSet;
@@ -84,9 +85,11 @@ public final class Resets {
       if (task != null && (restarts || !task.isFinished(node) || continued.contains(node.id()))) {
         past = past.withLastError(node.id(), task);
         tasks[node.ordinal()] =
-            task.retried(
-                restarts ? null : progress(context, failed, node, task),
-                earliestRetry(header, node.ordinal(), task));
+            hasMissedUntil(header.plan, node, task)
+                ? RetriedWaits.reset()
+                : task.retried(
+                    restarts ? null : progress(context, failed, node, task),
+                    earliestRetry(header, node.ordinal(), task));
       }
     }
     EffectRecord record =
@@ -94,6 +97,19 @@ public final class Resets {
     record = anew.isEmpty() ? record : ofEarlierRun(record, header.plan, anew);
     record = record.decidesOnce() ? FailedUndos.ownRepeated(record) : record;
     return failed.withSteps(tasks).with(past).with(record).retryingSteps();
+  }
+
+  /** Returns whether the time-out of a wait with {@code until} has failed its instance. */
+  private static boolean hasMissedUntil(WorkflowPlan plan, PlanNode node, TaskState task) {
+    Event.Failure error = task.error();
+    return plan.has(EngineFeature.TIMELY_SIGNALS)
+        && node.part() == Part.MAIN
+        && node.work() instanceof PlanNode.Wait wait
+        && wait.until() != null
+        && task.stage() == Stage.FAILED
+        && !task.isTolerated(node)
+        && error != null
+        && error.code().equals(Causes.TIMEOUT);
   }
 
   private static EffectRecord ofEarlierRun(EffectRecord record, WorkflowPlan plan, BitSet anew) {

@@ -112,9 +112,17 @@ public final class Blocks {
       }
     } else if (instance.task(block.owner()).due() <= instance.now()) {
       // Before the timer of the wait fires, a worker could start a task.
-      Waits.timeOut(instance, block.owner(), (PlanNode.Wait) instance.node(block.owner()).work());
+      timeOut(instance, block.owner());
     } else {
       startSteps(instance, node, runs);
+    }
+  }
+
+  /** Leaves a passed until to the timer, because kept signals can still follow in this entry. */
+  private static void timeOut(InstanceDraft instance, int ordinal) {
+    PlanNode.Wait wait = (PlanNode.Wait) instance.node(ordinal).work();
+    if (!Waits.isAfterUntil(instance, wait, instance.now() + 1)) {
+      Waits.timeOut(instance, ordinal, wait);
     }
   }
 

@@ -1,6 +1,8 @@
 package io.distric.workflow.decide.flow;
 
+import io.distric.command.EngineFeature;
 import io.distric.workflow.decide.draft.Causes;
+import io.distric.workflow.decide.draft.FollowUp;
 import io.distric.workflow.decide.draft.InstanceDraft;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.instance.Phase;
@@ -26,6 +28,7 @@ public final class Timers {
         ordinal = instance.tasks().nextDue(now, ordinal + 1)) {
       TaskState task = instance.task(ordinal);
       if (instance.finished() == null
+          && !isAboutToTakeSignal(instance, ordinal)
           && !instance.header().holdsTimer(instance.header().pause, ordinal, task)) {
         fire(instance, ordinal, task);
       }
@@ -42,6 +45,14 @@ public final class Timers {
     instance.decision().processes(Causes.DEADLINE);
     Endings.fail(instance, Causes.DEADLINE);
     return true;
+  }
+
+  /**
+   * A wait that an earlier timer has just begun first gets the buffered signals, in a follow-up.
+   */
+  private static boolean isAboutToTakeSignal(InstanceDraft instance, int ordinal) {
+    return instance.plan().has(EngineFeature.TIMELY_SIGNALS)
+        && instance.decision().followUps.contains(new FollowUp.TakeSignal(instance.id(), ordinal));
   }
 
   private static void fire(InstanceDraft instance, int ordinal, TaskState task) {

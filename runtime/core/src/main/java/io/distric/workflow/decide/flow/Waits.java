@@ -155,6 +155,15 @@ public final class Waits {
         : end + millis;
   }
 
+  /** Returns whether a signal that arrives at an engine time misses the until of a wait. */
+  public static boolean isAfterUntil(InstanceDraft instance, PlanNode.Wait wait, long time) {
+    return wait.until() != null
+        && instance.plan().has(EngineFeature.TIMELY_SIGNALS)
+        && timeOrSame(instance, wait.until().evaluate(instance.scope()))
+            instanceof Value.Time(Instant until)
+        && Instant.ofEpochMilli(time).isAfter(until);
+  }
+
   /** Ends a wait whose time has passed. */
   static void timeOut(InstanceDraft instance, int ordinal, PlanNode.Wait work) {
     if (work.signals().isEmpty()) {

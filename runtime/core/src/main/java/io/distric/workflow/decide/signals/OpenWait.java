@@ -2,13 +2,16 @@ package io.distric.workflow.decide.signals;
 
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.InstanceDraft;
+import io.distric.workflow.decide.flow.Waits;
 import io.distric.workflow.decide.guards.Senders;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.PlanNode;
 import io.distric.workflow.state.instance.InstanceState;
 import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.WaitIds;
+import io.distric.workflow.state.steps.RetriedWaits;
 import io.distric.workflow.state.steps.Signal;
+import io.distric.workflow.state.steps.SignalOrigin;
 import io.distric.workflow.state.steps.TaskState;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +66,15 @@ record OpenWait(InstanceState instance, int ordinal, PlanNode.Wait work, TaskSta
     return isExact()
         && (task.startedAt() > sentAt
             || task.opening() == WaitIds.opening(decision.context().index()));
+  }
+
+  /** Returns whether a signal has arrived after {@code until}. One without a time has not. */
+  boolean isLate(Decision decision, Signal signal) {
+    SignalOrigin origin = signal.origin();
+    return origin != null
+        && work.until() != null
+        && !RetriedWaits.isMarked(task)
+        && Waits.isAfterUntil(decision.view(instance), work, origin.time());
   }
 
   boolean awaits(Signal signal) {

@@ -162,9 +162,10 @@ public final class SignalDelivery {
       return;
     }
     InstanceState waiting = Objects.requireNonNull(instance.before());
+    OpenWait open = new OpenWait(waiting, ordinal, wait, instance.task(ordinal));
     for (InstanceState holder : Lineage.of(waiting, state.instances::get).instances()) {
       for (Signal signal : holder.signals) {
-        if (new OpenWait(waiting, ordinal, wait, instance.task(ordinal)).fits(decision, signal)) {
+        if (open.fits(decision, signal) && !open.isLate(decision, signal)) {
           decision.draftOnce(holder).use(signal);
           SignalSuccession.arrived(state, decision, holder, signal);
           complete(state, instance, ordinal, signal);

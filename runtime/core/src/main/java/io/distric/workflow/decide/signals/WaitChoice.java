@@ -64,8 +64,12 @@ record WaitChoice(
   }
 
   private Stream<OpenWait> awaiting(InstanceState instance) {
-    return OpenWait.in(decision, instance).stream()
-        .filter(it -> it.awaits(signal) && !it.isEarly(decision, sentAt));
+    return OpenWait.in(decision, instance).stream().filter(it -> it.awaits(signal) && isTimely(it));
+  }
+
+  /** A wait can still be open after its until, because its timer is late or paused. */
+  private boolean isTimely(OpenWait wait) {
+    return !wait.isEarly(decision, sentAt) && !wait.isLate(decision, signal);
   }
 
   /** Returns whether the signal could mean an approval, and another wait too. */
@@ -182,7 +186,7 @@ record WaitChoice(
   @Nullable OpenWait named(String step) {
     OpenWait wait =
         OpenWait.in(decision, receiver).stream()
-            .filter(it -> it.isNamed(receiver.header.id(), step) && !it.isEarly(decision, sentAt))
+            .filter(it -> it.isNamed(receiver.header.id(), step) && isTimely(it))
             .findFirst()
             .orElse(null);
     if (wait != null && wait.fits(decision, signal)) {

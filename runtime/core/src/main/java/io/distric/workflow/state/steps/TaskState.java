@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stage progress of the task
  * @param attempt number of the current or last attempt, from 1; 0: none yet
- * @param failures number of failed attempts
+ * @param failures number of failed attempts; for a wait, see {@link RetriedWaits}
  * @param redeliveries number of attempts that lost their worker; for a wait, see {@link
  *     #extensionMillis}
  * @param order position among the ended tasks of its instance, from 1; 0: not ended
