@@ -84,7 +84,9 @@ final class AcceptMessageProcessor {
 
   /** Returns the receipt of a repeated message, whose signals can reach restarts. */
   private Outcome sendAgain(RuleSignals sent, Outcome.Accepted first, Decider decider) {
-    Outcome.Accepted receipt = sent.sendAgain(first, decider);
+    DedupRecord known = state.dedup.find(message.client(), message.messageId());
+    long time = known == null ? state.now : known.time();
+    Outcome.Accepted receipt = sent.sendAgain(first, time, decider);
     Outcome.Accepted stored = withoutWithheld(first, receipt);
     if (!stored.equals(first)) {
       var _ =

@@ -39,12 +39,14 @@ final class SignalProcessor {
   void decide(Decision decision, SendSignal command) {
     InstanceState receiver = state.instances.get(command.instance());
     List<String> ids = ids(decision, command, receiver);
+    long arrival = decision.now();
     for (String id : ids) {
       DedupRecord known = state.dedup.find(SentSignal.client(command.sender()), id);
       if (known != null && !isBeforeRestart(decision, command, known, receiver)) {
         rejectIfDifferent(decision, command, known);
         return;
       }
+      arrival = known == null ? arrival : Math.min(arrival, known.time());
     }
     if (receiver == null || receiver.phase == Phase.HELD) {
       decision.reject(
@@ -60,7 +62,7 @@ final class SignalProcessor {
     Signal signal =
         new Signal(command.name(), command.payload(), command.sender(), roles, signalId);
     if (decision.has(EngineFeature.DEAD_REQUESTS)) {
-      signal = signal.from(SignalOrigin.direct(decision.now(), command.drop()));
+      signal = signal.from(SignalOrigin.direct(arrival, command.drop()));
     }
     Outcome.Rejection refusal =
         command.afterRestart() && decision.has(EngineFeature.SIGNAL_ADVICE)

@@ -14,6 +14,7 @@ import io.distric.workflow.state.steps.NestedRuns;
 import io.distric.workflow.state.steps.StoppedRun;
 import io.distric.workflow.state.steps.TaskState;
 import io.distric.workflow.state.steps.TaskState.Stage;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -121,7 +122,7 @@ public final class Blocks {
   /** Leaves a passed until to the timer, because kept signals can still follow in this entry. */
   private static void timeOut(InstanceDraft instance, int ordinal) {
     PlanNode.Wait wait = (PlanNode.Wait) instance.node(ordinal).work();
-    if (!Waits.isAfterUntil(instance, wait, instance.now() + 1)) {
+    if (Waits.lastArrival(instance, wait).isAfter(Instant.ofEpochMilli(instance.now()))) {
       Waits.timeOut(instance, ordinal, wait);
     }
   }

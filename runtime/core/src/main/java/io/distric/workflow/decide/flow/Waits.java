@@ -155,13 +155,14 @@ public final class Waits {
         : end + millis;
   }
 
-  /** Returns whether a signal that arrives at an engine time misses the until of a wait. */
-  public static boolean isAfterUntil(InstanceDraft instance, PlanNode.Wait wait, long time) {
+  /** Returns the time after which a signal is too late for a wait. */
+  public static Instant lastArrival(InstanceDraft instance, PlanNode.Wait wait) {
     return wait.until() != null
-        && instance.plan().has(EngineFeature.TIMELY_SIGNALS)
-        && timeOrSame(instance, wait.until().evaluate(instance.scope()))
-            instanceof Value.Time(Instant until)
-        && Instant.ofEpochMilli(time).isAfter(until);
+            && instance.plan().has(EngineFeature.TIMELY_SIGNALS)
+            && timeOrSame(instance, wait.until().evaluate(instance.scope()))
+                instanceof Value.Time(Instant until)
+        ? until
+        : Instant.MAX;
   }
 
   /** Ends a wait whose time has passed. */

@@ -1,6 +1,7 @@
 package io.distric.workflow.decide.repair;
 
 import io.distric.workflow.plan.PlanNode;
+import io.distric.workflow.state.steps.RetriedWaits;
 import io.distric.workflow.state.steps.TaskState;
 import org.jspecify.annotations.Nullable;
 
@@ -23,12 +24,22 @@ final class UntriedTasks {
 
   /** Returns whether a move forgets a waiting task, because its step is gone or is no task. */
   static boolean isDropped(PlanNode old, @Nullable TaskState task, @Nullable PlanNode node) {
+    if (task != null && task.stage() == TaskState.Stage.RESET && isChangedWait(old, node)) {
+      // As a task, it would take the mark of a retried wait for a failed attempt.
+      return RetriedWaits.isMarked(task);
+    }
     // A compensation waits for the end of its undo task, and would not go on without it.
     return task != null
         && isUntried(old, task)
         && (task.stage() == TaskState.Stage.READY || task.stage() == TaskState.Stage.WAITING)
         && old.part() != PlanNode.Part.UNDO
         && (node == null || !(node.work() instanceof PlanNode.RunTask));
+  }
+
+  private static boolean isChangedWait(PlanNode old, @Nullable PlanNode node) {
+    return old.work() instanceof PlanNode.Wait
+        && node != null
+        && node.work() instanceof PlanNode.RunTask;
   }
 
   /**

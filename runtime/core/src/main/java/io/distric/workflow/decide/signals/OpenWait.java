@@ -11,8 +11,8 @@ import io.distric.workflow.state.instance.Lineage;
 import io.distric.workflow.state.instance.WaitIds;
 import io.distric.workflow.state.steps.RetriedWaits;
 import io.distric.workflow.state.steps.Signal;
-import io.distric.workflow.state.steps.SignalOrigin;
 import io.distric.workflow.state.steps.TaskState;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -68,13 +68,12 @@ record OpenWait(InstanceState instance, int ordinal, PlanNode.Wait work, TaskSta
             || task.opening() == WaitIds.opening(decision.context().index()));
   }
 
-  /** Returns whether a signal has arrived after {@code until}. One without a time has not. */
-  boolean isLate(Decision decision, Signal signal) {
-    SignalOrigin origin = signal.origin();
-    return origin != null
-        && work.until() != null
-        && !RetriedWaits.isMarked(task)
-        && Waits.isAfterUntil(decision.view(instance), work, origin.time());
+  /** Returns the time after which a signal that has arrived by now is too late. */
+  Instant lastArrival(Decision decision) {
+    // An end in the future is not after until, whose evaluation can parse the whole input.
+    return work.until() == null || task.mark() > decision.now() || RetriedWaits.isMarked(task)
+        ? Instant.MAX
+        : Waits.lastArrival(decision.view(instance), work);
   }
 
   boolean awaits(Signal signal) {

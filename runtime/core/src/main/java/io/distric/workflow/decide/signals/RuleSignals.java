@@ -227,8 +227,10 @@ public final class RuleSignals {
   /**
    * Sends the signals of a repeated message whose receivers were restarted, and returns its
    * receipt.
+   *
+   * @param time when the message first arrived, which decides whether a signal is late
    */
-  public Outcome.Accepted sendAgain(Outcome.Accepted first, Decider decider) {
+  public Outcome.Accepted sendAgain(Outcome.Accepted first, long time, Decider decider) {
     Outcome.Accepted receipt = first;
     List<Action> left = new ArrayList<>(actions);
     for (int i = 0; i < first.signals().size() && state.has(EngineFeature.SIGNAL_ADVICE); i++) {
@@ -247,7 +249,7 @@ public final class RuleSignals {
       InstanceState receiver = routed == null ? null : restarted(earlier, routed);
       if (routed != null
           && receiver != null
-          && decider.decide(decision -> last = deliverAgain(decision, receiver, routed))
+          && decider.decide(decision -> last = deliverAgain(decision, receiver, routed, time))
               == Outcome.Done.DONE) {
         receipt = receipt.withSignal(i, Objects.requireNonNull(last));
       }
@@ -302,7 +304,8 @@ public final class RuleSignals {
 
   /** Without room in the receiver, rejects the decision, so that a later repetition tries again. */
   private @Nullable SignalReceipt deliverAgain(
-      Decision decision, InstanceState receiver, RoutedSignal routed) {
+      Decision decision, InstanceState receiver, RoutedSignal repeated, long time) {
+    RoutedSignal routed = repeated.with(repeated.signal().firstArrivedAt(time));
     Outcome.Rejection refusal =
         SignalAdmission.refusalAfterRestart(state, receiver, routed.signal());
     if (refusal == null) {

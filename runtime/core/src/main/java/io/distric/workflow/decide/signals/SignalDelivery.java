@@ -21,6 +21,7 @@ import io.distric.workflow.state.messages.RestartLinks;
 import io.distric.workflow.state.steps.ApprovalHistory;
 import io.distric.workflow.state.steps.Protection;
 import io.distric.workflow.state.steps.Signal;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -163,9 +164,10 @@ public final class SignalDelivery {
     }
     InstanceState waiting = Objects.requireNonNull(instance.before());
     OpenWait open = new OpenWait(waiting, ordinal, wait, instance.task(ordinal));
+    Instant last = open.lastArrival(decision);
     for (InstanceState holder : Lineage.of(waiting, state.instances::get).instances()) {
       for (Signal signal : holder.signals) {
-        if (open.fits(decision, signal) && !open.isLate(decision, signal)) {
+        if (!signal.hasArrivedAfter(last) && open.fits(decision, signal)) {
           decision.draftOnce(holder).use(signal);
           SignalSuccession.arrived(state, decision, holder, signal);
           complete(state, instance, ordinal, signal);

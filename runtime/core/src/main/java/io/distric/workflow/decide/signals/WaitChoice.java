@@ -69,7 +69,7 @@ record WaitChoice(
 
   /** A wait can still be open after its until, because its timer is late or paused. */
   private boolean isTimely(OpenWait wait) {
-    return !wait.isEarly(decision, sentAt) && !wait.isLate(decision, signal);
+    return !wait.isEarly(decision, sentAt) && !signal.hasArrivedAfter(wait.lastArrival(decision));
   }
 
   /** Returns whether the signal could mean an approval, and another wait too. */

@@ -16,9 +16,9 @@ public final class RetriedWaits {
     return marked(Stage.RESET, 0, 0);
   }
 
-  /** Returns the state of a wait that begins. It keeps the mark of its reset. */
+  /** Returns the state of a wait that begins. If it is overdue, it keeps the mark of its reset. */
   public static TaskState begun(@Nullable TaskState before, long now, long until) {
-    return before != null && before.stage() == Stage.RESET && isMarked(before)
+    return before != null && before.stage() == Stage.RESET && isMarked(before) && until <= now
         ? marked(Stage.PAUSED, now, until)
         : TaskState.paused(now, until);
   }

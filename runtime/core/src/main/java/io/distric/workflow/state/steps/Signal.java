@@ -2,6 +2,7 @@ package io.distric.workflow.state.steps;
 
 import io.distric.command.Requester;
 import io.distric.workflow.plan.Mix;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,16 @@ public record Signal(
 
   public Signal from(SignalOrigin other) {
     return new Signal(name, payload, sender, roles, id, start, other);
+  }
+
+  /** Returns the repetition of a signal that first arrived at an engine time. */
+  public Signal firstArrivedAt(long time) {
+    return origin == null ? this : from(origin.at(time));
+  }
+
+  /** A signal without an origin has no time, and is never late. */
+  public boolean hasArrivedAfter(Instant last) {
+    return origin != null && Instant.ofEpochMilli(origin.time()).isAfter(last);
   }
 
   /** Sets {@link SignalOrigin#kept}. */

@@ -28,6 +28,10 @@ public record SignalOrigin(
     return new SignalOrigin(messageId, ruleId, place, time, drop, waits);
   }
 
+  SignalOrigin at(long arrival) {
+    return new SignalOrigin(messageId, ruleId, place, arrival, drop, kept);
+  }
+
   long bytes() {
     return OVERHEAD + messageId.length() + ruleId.length();
   }

@@ -15,6 +15,7 @@ import io.distric.workflow.SignalRig;
 import io.distric.workflow.TestWorld;
 import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.state.messages.SentSignal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -65,6 +66,39 @@ final class ResentSignalsTest {
     // then
     assertEquals(List.of(second, second, fourth, fourth), receivers);
     assertEquals(3, rig.world.requests.size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldJudgeARepeatedSignalByItsFirstArrival(boolean direct) {
+    // given
+    String workflow =
+        """
+        workflow main {
+          steps {
+            wait first: 1m
+            wait p: signal("paid") with { until: "%s" }
+            task book: t.book with { read_only: true }
+            wait end: signal("end")
+          }
+        }
+        """
+            .formatted(Instant.ofEpochMilli(EngineRig.START + HOUR));
+    rig = new SignalRig(TestWorld.upgraded(workflow));
+    UUID first = start();
+    Command payment = payment(0);
+    rig.world.run(direct ? direct(first, false) : payment);
+    rig.world.advance(HOUR / 2);
+    rig.world.advance(HOUR);
+
+    // when
+    UUID second = restart(first);
+    rig.world.run(direct ? direct(second, true) : payment);
+    rig.world.advance(HOUR);
+    rig.world.advance(0);
+
+    // then
+    assertEquals(List.of("book", "book"), rig.world.requests);
   }
 
   @Test
