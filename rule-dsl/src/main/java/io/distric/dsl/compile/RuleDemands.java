@@ -125,7 +125,6 @@ record RuleDemands(Set<NumberField> numbers, Map<String, Demand> special) {
     Set<NumberField> fields = new HashSet<>(numbers);
     windows.forEach(window -> fields.addAll(search.apply(window)));
     List<KeyPart> keys = keys(environment, uses);
-    keys.forEach(key -> fields.addAll(key.fields()));
     Set<Demand> all = new HashSet<>(special.values());
     Set<String> enforced =
         environment.schemas().stream()
@@ -143,8 +142,8 @@ record RuleDemands(Set<NumberField> numbers, Map<String, Demand> special) {
             search),
         environment.schemas(),
         enforced,
-        fields,
-        all.stream().flatMap(it -> it.sets.stream()).toList(),
+        new Admission.Fields(
+            List.copyOf(fields), keys, all.stream().flatMap(it -> it.sets.stream()).toList()),
         all.stream().anyMatch(Demand::checksActions),
         slots);
   }

@@ -103,7 +103,12 @@ final class RuleDoubts {
   private void see(RuleVariables names) {
     evaluator = new Evaluator(names);
     for (NumberField field : numbers) {
-      field.collect(names.message(), field.use() == NumberField.Use.PAIRED ? durations : suspects);
+      if (field.use() == NumberField.Use.PAIRED) {
+        field.collect(names.message(), durations);
+        field.other().collect(names.message(), durations);
+      } else {
+        field.collect(names.message(), suspects);
+      }
     }
   }
 
@@ -198,7 +203,8 @@ final class RuleDoubts {
     return switch (expr) {
       case Expr.Binary(var operator, var left, var right, _) ->
           switch (operator) {
-            case LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> inOrder(left, right);
+            case LESS, GREATER_OR_EQUAL -> inOrder(left, right, /* testsLess= */ true);
+            case GREATER, LESS_OR_EQUAL -> inOrder(left, right, /* testsLess= */ false);
             case EQUAL, NOT_EQUAL, IN, NOT_IN, CONTAINS ->
                 asEqual(left, right).or(() -> asEqual(right, left));
             case ADD -> inSum(expr, left, right);
@@ -207,7 +213,8 @@ final class RuleDoubts {
             case AND, OR, COALESCE, STARTS_WITH, ENDS_WITH, MATCHES -> Optional.empty();
           };
       case Expr.Between(var operand, var low, var high, _, _) ->
-          inOrder(operand, low).or(() -> inOrder(operand, high));
+          inOrder(operand, low, /* testsLess= */ true)
+              .or(() -> inOrder(operand, high, /* testsLess= */ false));
       case Expr.Unary(var operator, var operand, _) when operator == Expr.UnaryOperator.NEGATE ->
           asNumber(operand);
       case Expr.Call call -> inCall(call);
@@ -215,14 +222,21 @@ final class RuleDoubts {
     };
   }
 
-  /** Two texts are a doubt only if they have another order as numbers or as durations. */
-  private Optional<Violation> inOrder(Expr left, Expr right) {
+  /**
+   * Two texts are a doubt only if the comparison has another result for numbers or durations.
+   *
+   * @param testsLess whether the result follows from {@code left < right}, or else from {@code left
+   *     > right}
+   */
+  private Optional<Violation> inOrder(Expr left, Expr right, boolean testsLess) {
     Value one = evaluator.value(left);
     Value other = evaluator.value(right);
+    Value lower = testsLess ? one : other;
+    Value upper = testsLess ? other : one;
     String pointer = durations.get(one);
     if (pointer != null
         && durations.containsKey(other)
-        && changesOrder(one, other, Functions::durationOrSame)) {
+        && NumberField.changesOrder(lower, upper, Functions::durationOrSame)) {
       String reason =
           "is a duration, but "
               + reader
@@ -230,18 +244,11 @@ final class RuleDoubts {
       return Optional.of(new Violation(pointer, reason));
     }
     if (suspects.containsKey(one) && suspects.containsKey(other)) {
-      return changesOrder(one, other, RuleDoubts::number) ? asNumber(left) : Optional.empty();
+      return NumberField.changesOrder(lower, upper, RuleDoubts::number)
+          ? asNumber(left)
+          : Optional.empty();
     }
     return besideNumber(List.of(left, right));
-  }
-
-  private static boolean changesOrder(Value one, Value other, Function<Value, Value> conversion) {
-    Value first = conversion.apply(one);
-    Value second = conversion.apply(other);
-    int less = Comparison.less(first, second);
-    return less != Truth.UNKNOWN
-        && (less != Comparison.less(one, other)
-            || Comparison.greater(first, second) != Comparison.greater(one, other));
   }
 
   /** Two texts are joined, and the result is as suspect as they are. */

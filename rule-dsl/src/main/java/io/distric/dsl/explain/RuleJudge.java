@@ -12,10 +12,12 @@ import io.distric.dsl.ast.TrainedModel;
 import io.distric.dsl.expand.FactReads;
 import io.distric.dsl.input.KeyPart;
 import io.distric.dsl.input.NumberField;
+import io.distric.dsl.input.NumberFields;
 import io.distric.dsl.match.Violation;
 import io.distric.dsl.match.rule.ChainProgress;
 import io.distric.dsl.match.rule.Judge;
 import io.distric.dsl.value.Comparison;
+import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueBudget;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Follows the evaluation of a message with the interpreter, to find its {@link RuleDoubts}. */
 public final class RuleJudge implements Judge {
@@ -88,6 +91,23 @@ public final class RuleJudge implements Judge {
   }
 
   @Override
+  public Set<String> withWrongKey(Received message) {
+    return wrongKeys(names(message), message).keySet();
+  }
+
+  @Override
+  public boolean mayApply(Received message, List<Rule> rules, Set<Expr.Segment> changed) {
+    RuleVariables names = names(message);
+    List<String> own = message.view().schemas();
+    Predicate<Expr.Path> isOpen =
+        path ->
+            FactNames.isFact(path.head())
+                || scores.contains(path.head())
+                || path.field().stream().limit(1).anyMatch(changed::contains);
+    return rules.stream().anyMatch(rule -> sees(rule, own) && !isExcluded(rule, names, isOpen));
+  }
+
+  @Override
   public List<Violation> ofRules(
       Received message, List<Rule> rules, Set<String> matched, ChainProgress chains) {
     RuleVariables names = names(message);
@@ -96,10 +116,11 @@ public final class RuleJudge implements Judge {
     }
     List<String> own = message.view().schemas();
     Map<String, Violation> wrongKeys = wrongKeys(names, message);
+    Predicate<Expr.Path> isDoubted = path -> wrongKeys.containsKey(path.head());
     List<Rule> stopping = new ArrayList<>();
     for (Rule rule : rules) {
       if (!sees(rule, own)
-          || (!matched.contains(rule.id()) && isExcluded(rule, names, wrongKeys.keySet()))
+          || (!matched.contains(rule.id()) && isExcluded(rule, names, isDoubted))
           || !chains.admits(rule.id())
           || stopping.stream().anyMatch(it -> Explainer.stops(it, rule, message.view()))) {
         continue;
@@ -147,9 +168,9 @@ public final class RuleJudge implements Judge {
         continue;
       }
       Evaluator evaluator = new Evaluator(names.with(List.of(), key.on().map(schemas::get)));
-      Value value = ValueBudget.call(bytesMax(message), () -> evaluator.value(key.value()));
-      if (Comparison.isAbsent(value) || NumberField.Use.KEY.suspects(value)) {
-        String pointer = suspects.getOrDefault(value, suspects.values().iterator().next());
+      Optional<Value> nested = ValueBudget.call(bytesMax(message), () -> nested(key, evaluator));
+      if (nested.isPresent()) {
+        String pointer = suspects.getOrDefault(nested.get(), suspects.values().iterator().next());
         String reason =
             "must not be a list or an object, because window '"
                 + key.read()
@@ -160,19 +181,33 @@ public final class RuleJudge implements Judge {
     return wrong;
   }
 
+  /** Returns the list or object because of which a part of a key has no usable value. */
+  private static Optional<Value> nested(KeyPart key, Evaluator evaluator) {
+    Value value = evaluator.value(key.value());
+    if (!Comparison.isAbsent(value) && !NumberField.Use.KEY.suspects(value)) {
+      return Optional.empty();
+    }
+    Function<Expr.Conditional, List<Expr>> taken =
+        it -> List.of(evaluator.truth(it.condition()) == Truth.TRUE ? it.then() : it.otherwise());
+    return NumberFields.keySources(key.value(), taken).stream()
+        .map(evaluator::value)
+        .filter(NumberField.Use.KEY::suspects)
+        .findFirst();
+  }
+
   private static boolean sees(Rule rule, List<String> own) {
     return rule.on().map(own::contains).orElse(true);
   }
 
   /** Skips most rules of a large catalog quickly, such as those for another customer. */
-  private static boolean isExcluded(Rule rule, RuleVariables names, Set<String> doubted) {
+  private static boolean isExcluded(Rule rule, RuleVariables names, Predicate<Expr.Path> doubted) {
     return rule.lets().isEmpty()
         && rule.when().isPresent()
         && failsWithoutDoubt(rule.when().get(), names, doubted);
   }
 
   private static boolean failsWithoutDoubt(
-      Expr condition, RuleVariables names, Set<String> doubted) {
+      Expr condition, RuleVariables names, Predicate<Expr.Path> doubted) {
     if (!(condition instanceof Expr.Binary(var operator, var left, var right, _))) {
       return false;
     }
@@ -181,7 +216,7 @@ public final class RuleJudge implements Judge {
     }
     if (operator != Expr.BinaryOperator.EQUAL
         || !(left instanceof Expr.Path path && !RuleVariables.isMany(path))
-        || doubted.contains(path.head())
+        || doubted.test(path)
         || !(right instanceof Expr.Literal(var wanted, _))) {
       return false;
     }

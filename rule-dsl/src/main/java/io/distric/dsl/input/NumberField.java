@@ -6,16 +6,21 @@ import io.distric.dsl.value.Comparison;
 import io.distric.dsl.value.Json;
 import io.distric.dsl.value.Paths;
 import io.distric.dsl.value.Times;
+import io.distric.dsl.value.Truth;
 import io.distric.dsl.value.Value;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * An undeclared field that a rule uses as a number, or in another way that needs a certain type.
  *
  * @param path begins with a name, and can contain {@code [*]}
+ * @param partner for {@link Use#PAIRED} the path in the test {@code path < partner}, else empty
  */
-public record NumberField(List<Segment> path, Use use) {
+public record NumberField(List<Segment> path, Use use, List<Segment> partner) {
 
   /** The type that the field needs, and how certain this is. */
   public enum Use {
@@ -67,6 +72,32 @@ public record NumberField(List<Segment> path, Use use) {
 
   public NumberField {
     path = List.copyOf(path);
+    partner = List.copyOf(partner);
+  }
+
+  public NumberField(List<Segment> path, Use use) {
+    this(path, use, List.of());
+  }
+
+  /** Returns the other field of a pair. */
+  public NumberField other() {
+    return new NumberField(partner, use);
+  }
+
+  /** Whether {@code one < other} has another result after both values are converted. */
+  public static boolean changesOrder(Value one, Value other, UnaryOperator<Value> conversion) {
+    int less = Comparison.less(conversion.apply(one), conversion.apply(other));
+    return less != Truth.UNKNOWN && less != Comparison.less(one, other);
+  }
+
+  /** Returns the suspect values in the value behind some steps of the path. */
+  public Set<Value> suspects(Value value, int step) {
+    if (step == path.size()) {
+      return use.suspects(value) ? Set.of(value) : Set.of();
+    }
+    Map<Value, String> found = new HashMap<>();
+    collect(value, step, "", found);
+    return found.keySet();
   }
 
   /** Whether {@link #collect} finds something in the value behind some steps of the path. */

@@ -139,22 +139,33 @@ public final class NumberFields {
   public static List<NumberField> ofKey(
       Expr part, List<Schema.Field> declared, Function<String, @Nullable Value> names) {
     NumberFields search = new NumberFields(declared, names);
-    search.key(part);
+    for (Expr source : keySources(part, it -> List.of(it.then(), it.otherwise()))) {
+      search.note(search.visit(source, Map.of()), Use.KEY);
+    }
     return search.found.stream().filter(it -> it.use() == Use.KEY).toList();
   }
 
-  private void key(Expr part) {
-    switch (part) {
-      case Expr.Call call
-          when Builtin.named(call.function()).filter(TEXT_EDITS::contains).isPresent() ->
-          key(call.arguments().getFirst());
-      case Expr.Binary(var operator, var left, var right, _)
-          when operator == Expr.BinaryOperator.COALESCE || operator == Expr.BinaryOperator.ADD ->
-          List.of(left, right).forEach(this::key);
-      case Expr.Conditional(_, var then, var otherwise, _) ->
-          List.of(then, otherwise).forEach(this::key);
-      default -> note(visit(part, Map.of()), Use.KEY);
-    }
+  /**
+   * Returns the expressions whose values become a part of a key.
+   *
+   * @param branches chooses the branches to follow
+   */
+  public static List<Expr> keySources(Expr part, Function<Expr.Conditional, List<Expr>> branches) {
+    List<Expr> inner =
+        switch (part) {
+          case Expr.Call call
+              when Builtin.named(call.function()).filter(TEXT_EDITS::contains).isPresent() ->
+              List.of(call.arguments().getFirst());
+          case Expr.Binary(var operator, var left, var right, _)
+              when operator == Expr.BinaryOperator.COALESCE
+                  || operator == Expr.BinaryOperator.ADD ->
+              List.of(left, right);
+          case Expr.Conditional choice -> branches.apply(choice);
+          default -> List.of();
+        };
+    return inner.isEmpty()
+        ? List.of(part)
+        : inner.stream().flatMap(it -> keySources(it, branches).stream()).toList();
   }
 
   /** Whether a function takes only numbers, or lists of numbers. */
@@ -219,6 +230,8 @@ public final class NumberFields {
       case Expr.Between _ -> {
         ordered(parts.get(0), parts.get(1));
         ordered(parts.get(0), parts.get(2));
+        paired(parts.get(0), parts.get(1));
+        paired(parts.get(2), parts.get(0));
         yield Origin.of(Kind.OTHER);
       }
       case Expr.Unary(var operator, _, _) when operator == Expr.UnaryOperator.NEGATE ->
@@ -319,7 +332,14 @@ public final class NumberFields {
         ordered(left, right);
         return Origin.of(both.kind);
       }
-      case LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> ordered(left, right);
+      case LESS, GREATER_OR_EQUAL -> {
+        ordered(left, right);
+        paired(left, right);
+      }
+      case GREATER, LESS_OR_EQUAL -> {
+        ordered(left, right);
+        paired(right, left);
+      }
       case EQUAL, NOT_EQUAL, IN, NOT_IN, CONTAINS -> {
         if (left.kind == Kind.NUMBER) {
           boolean isList =
@@ -339,8 +359,19 @@ public final class NumberFields {
       note(left.or(right), Use.NUMBER);
     } else if (left.kind == Kind.UNKNOWN && right.kind == Kind.UNKNOWN) {
       note(left.or(right), Use.ORDERED);
-      if (!left.fields.isEmpty() && !right.fields.isEmpty()) {
-        note(left.or(right), Use.PAIRED);
+    }
+  }
+
+  /** Notes the fields of a comparison whose result follows from {@code lower < upper}. */
+  private void paired(Origin lower, Origin upper) {
+    if (lower.isNumber() || upper.isNumber()) {
+      return;
+    }
+    for (List<Segment> one : lower.fields) {
+      for (List<Segment> other : upper.fields) {
+        if (needs(one, Use.PAIRED) && needs(other, Use.PAIRED)) {
+          found.add(new NumberField(one, Use.PAIRED, other));
+        }
       }
     }
   }
@@ -391,12 +422,17 @@ public final class NumberFields {
 
   private void note(Origin origin, Use use) {
     for (List<Segment> path : origin.fields) {
-      if (!path.isEmpty()
-          && path.getFirst() instanceof Segment.Name
-          && (kind(path) == Kind.UNKNOWN || (use == Use.CONVERTED && kind(path) == Kind.OTHER))) {
+      if (needs(path, use)) {
         found.add(new NumberField(path, use));
       }
     }
+  }
+
+  /** Whether a path is a field that needs a check for a use. */
+  private boolean needs(List<Segment> path, Use use) {
+    return !path.isEmpty()
+        && path.getFirst() instanceof Segment.Name
+        && (kind(path) == Kind.UNKNOWN || (use == Use.CONVERTED && kind(path) == Kind.OTHER));
   }
 
   private Kind kind(List<Segment> path) {

@@ -107,7 +107,7 @@ final class MessageChanges {
       if (field.use() == NumberField.Use.CONVERTED) {
         String change = "it refuses a message if it compares " + path + " and cannot convert it";
         add(kind, rule.id(), change, "to let it pass, write (number(" + path + ") ?? 0)");
-      } else {
+      } else if (field.use() != NumberField.Use.PAIRED) {
         add(
             kind,
             rule.id(),

@@ -78,6 +78,15 @@ final class WrongTypesTest {
           a > b                                   | {'a':'60m','b':'1h'}      | refused /a
           a in b..c                               | {'a':'2h','b':'1h','c':'10h'} | refused /a
           a > b                                   | {'a':'9h','b':'8h'}       | r
+          a >= b                                  | {'a':'10.50','b':'10.5'}  | r
+          a < b                                   | {'a':'1.0','b':'1'}       |
+          a <= b                                  | {'a':'1.0','b':'1'}       | refused /a
+          a >= b                                  | {'a':'60m','b':'1h'}      | r
+          a >= b                                  | {'a':'1h','b':'60m'}      | refused /a
+          a in b..c                               | {'a':'60m','b':'1h','c':'9h'} | r
+          (a ?? "1h") > b                         | {'a':'9h','b':'12h'}      | refused /a
+          (a ?? "1h") > b                         | {'a':'9h','b':'8h'}       | r
+          any(x, e => e.a > e.b)                  | {'x':[{'a':'9h','b':'12h'}]} | refused /x/0/a
           a > b and t == "x"                      | {'a':'9h','b':'12h'}      |
           a > b and now() - a < now()             | {'a':'9h','b':'8h'}       | r
           duration(a) < duration(b)               | {'a':'9h','b':'12h'}      | r
@@ -268,6 +277,10 @@ final class WrongTypesTest {
           key t            | when w[c].count > 9                | {'c':[1]}         | refused /c
           key c  where t   | when w.count > 9                   | {'c':[1]}         | refused /c
           key t ?? c       | when w.count > 9                   | {'c':[1],'t':1}   | ``
+          key t ? c : d    | when w.count > 9                   | {'t':true,'d':[1]} | ``
+          key t ? c : d    | when w.count > 9                   | {'t':false,'c':[2],'d':[1]} | refused /d
+          key lower(t ? c : d) | when w.count > 9               | {'t':true,'c':[1]} | refused /c
+          key c            | when t == 1  reply { n: w.count }  | {'c':[1],'t':1}   | refused /c
           key c[0]         | when w.count > 9                   | {'c':[]}          | ``
           key join(c, ",") | when w.count > 9                   | {'c':['1']}       | ``
           key c            | when w.count > 9                   | {}                | ``

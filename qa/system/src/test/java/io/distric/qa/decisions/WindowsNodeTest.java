@@ -98,6 +98,7 @@ final class WindowsNodeTest {
     assertEquals(422, wrongTip.statusCode(), wrongTip::body);
     assertEquals(422, wrongKey.statusCode(), wrongKey::body);
     assertEquals(JsonObject.of("seen", 2), LocalNode.object(corrected).getJsonObject("reply"));
+    assertEquals(202, tip("w1", "ann", "9").statusCode(), "the first tip can be repeated");
   }
 
   private static HttpResponse<String> tip(String id, Object tipper, Object tip) throws Exception {

@@ -188,7 +188,7 @@ public final class MessageSlots {
     return kind(slot) == RAW || kind(slot) == VALUE;
   }
 
-  /** Notes that a decision, a model, an option or a key has got a value that it cannot use. */
+  /** Notes that a decision, a model or an option has got a value that it cannot use. */
   public void doubt() {
     doubted = true;
   }

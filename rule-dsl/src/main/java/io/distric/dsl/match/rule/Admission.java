@@ -5,16 +5,18 @@ import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.expand.FieldPaths;
+import io.distric.dsl.input.KeyPart;
 import io.distric.dsl.input.NumberField;
 import io.distric.dsl.input.SetField;
 import io.distric.dsl.match.message.FilledSlots;
 import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.match.message.SlotTable;
+import io.distric.dsl.value.Functions;
 import io.distric.dsl.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +31,16 @@ public final class Admission {
 
   /** Demands nothing, as a catalog below engine level 13 does. */
   public static final Admission NONE =
-      new Admission(null, List.of(), Set.of(), List.of(), List.of(), false, new SlotTable());
+      new Admission(
+          null,
+          List.of(),
+          Set.of(),
+          new Fields(List.of(), List.of(), List.of()),
+          false,
+          new SlotTable());
+
+  /** Two lists with more pairs of durations than this are suspect without a comparison. */
+  private static final int PAIRS_MAX = 1_000;
 
   private final @Nullable Judge judge;
   private final Set<String> enforced;
@@ -39,8 +50,81 @@ public final class Admission {
   /** For each slot, the places in its value that need a certain type. */
   private final Place[][] numbers;
 
-  /** A field, and the number of steps of its path that lead to the slot. */
-  private record Place(NumberField field, int reach) {}
+  private final Key[] keys;
+
+  /** The first steps of the fields that rules set. */
+  private final Set<Expr.Segment> changed;
+
+  /**
+   * The fields that a catalog has requirements for.
+   *
+   * @param keys the keys by which rules read windows
+   * @param set the fields that rules set
+   */
+  public record Fields(List<NumberField> numbers, List<KeyPart> keys, List<SetField> set) {
+
+    public Fields {
+      numbers = List.copyOf(numbers);
+      keys = List.copyOf(keys);
+      set = List.copyOf(set);
+    }
+  }
+
+  /**
+   * A field, and the number of steps of its path that lead to the slot.
+   *
+   * @param partner the other field of a pair
+   */
+  private record Place(NumberField field, int slot, int reach, @Nullable Place partner) {
+
+    static Place of(NumberField field, SlotTable slots) {
+      List<Object> steps = List.of(FieldPaths.steps(field.path()));
+      int reach = SlotTable.reach(steps);
+      Place partner = field.partner().isEmpty() ? null : of(field.other(), slots);
+      return new Place(field, slots.slot(steps.subList(0, reach)), reach, partner);
+    }
+
+    boolean isSuspect(MessageSlots slots) {
+      if (partner == null) {
+        return field.hasSuspect(slots.value(slot), reach);
+      }
+      Set<Value> lower = durations(slots);
+      return !lower.isEmpty() && changesOrder(lower, partner.durations(slots));
+    }
+
+    private Set<Value> durations(MessageSlots slots) {
+      return field.suspects(slots.value(slot), reach);
+    }
+
+    private static boolean changesOrder(Set<Value> lower, Set<Value> upper) {
+      if ((long) lower.size() * upper.size() > PAIRS_MAX) {
+        return true;
+      }
+      for (Value one : lower) {
+        for (Value other : upper) {
+          if (NumberField.changesOrder(one, other, Functions::durationOrSame)) {
+            return true;
+          }
+        }
+      }
+      return false;
+    }
+  }
+
+  /**
+   * A field in the key of a window.
+   *
+   * @param on the schema of the messages that have this key; null for all messages
+   */
+  private record Key(Place place, @Nullable String on) {
+
+    boolean isNested(SlotView view) {
+      // Most keys are texts, which would be copied for the last test.
+      return view.slots().mayBeNested(place.slot)
+          && (on == null || view.has(on))
+          && place.isSuspect(view.slots());
+    }
+  }
 
   /**
    * A field that rules set.
@@ -61,15 +145,24 @@ public final class Admission {
       @Nullable Judge judge,
       List<Schema> schemas,
       Set<String> enforced,
-      Collection<NumberField> numberFields,
-      List<SetField> setFields,
+      Fields fields,
       boolean checksActions,
       SlotTable slots) {
     this.judge = judge;
     this.enforced = Set.copyOf(enforced);
     this.checksActions = checksActions;
-    this.reserved = reserved(setFields, schemas, slots);
-    this.numbers = numbers(numberFields, slots);
+    this.reserved = reserved(fields.set(), schemas, slots);
+    this.numbers = numbers(fields.numbers(), slots);
+    this.keys = keys(fields.keys(), slots);
+    this.changed = Set.copyOf(fields.set().stream().map(it -> it.path().getFirst()).toList());
+  }
+
+  private static Key[] keys(List<KeyPart> parts, SlotTable slots) {
+    Set<Key> all = new LinkedHashSet<>();
+    for (KeyPart part : parts) {
+      part.fields().forEach(it -> all.add(new Key(Place.of(it, slots), part.on().orElse(null))));
+    }
+    return all.toArray(Key[]::new);
   }
 
   private static Reserved[] reserved(List<SetField> fields, List<Schema> schemas, SlotTable slots) {
@@ -92,14 +185,15 @@ public final class Admission {
     return all.toArray(Reserved[]::new);
   }
 
-  private static Place[][] numbers(Collection<NumberField> fields, SlotTable slots) {
+  private static Place[][] numbers(List<NumberField> fields, SlotTable slots) {
     Map<Integer, List<Place>> bySlot = new LinkedHashMap<>();
     for (NumberField field : fields) {
-      List<Object> steps = List.of(FieldPaths.steps(field.path()));
-      int reach = SlotTable.reach(steps);
-      bySlot
-          .computeIfAbsent(slots.slot(steps.subList(0, reach)), _ -> new ArrayList<>())
-          .add(new Place(field, reach));
+      Place place = Place.of(field, slots);
+      bySlot.computeIfAbsent(place.slot, _ -> new ArrayList<>()).add(place);
+      // A rule can set either field of a pair.
+      if (place.partner != null) {
+        bySlot.computeIfAbsent(place.partner.slot, _ -> new ArrayList<>()).add(place);
+      }
     }
     Place[][] places = new Place[bySlot.keySet().stream().reduce(-1, Math::max) + 1][];
     Arrays.fill(places, new Place[0]);
@@ -137,6 +231,18 @@ public final class Admission {
     if (judge != null && view.isSuspect() && !view.isRefused()) {
       view.refuse(judge.ofWindows(view.received()));
     }
+    if (judge != null && !view.isRefused() && hasNestedKey(view)) {
+      judge.withWrongKey(view.received()).forEach(view::suspectWindow);
+    }
+  }
+
+  private boolean hasNestedKey(SlotView view) {
+    for (Key key : keys) {
+      if (key.isNested(view)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Notes a slot whose value has a wrong type. */
@@ -145,15 +251,8 @@ public final class Admission {
       return;
     }
     for (Place place : numbers[slot]) {
-      boolean isKey = place.field.use() == NumberField.Use.KEY;
-      // Most keys are texts, which would be copied for the test.
-      if ((!isKey || view.slots().mayBeNested(slot))
-          && place.field.hasSuspect(view.slots().value(slot), place.reach)) {
+      if (place.isSuspect(view.slots())) {
         view.suspect(slot);
-        if (isKey) {
-          // The rules that depend on a key do not read its slot.
-          view.slots().doubt();
-        }
       }
     }
   }
@@ -181,6 +280,11 @@ public final class Admission {
       }
     }
     return false;
+  }
+
+  /** Returns false only if none of these rules can refuse a message, whatever its windows hold. */
+  boolean mayRefuse(SlotView view, List<Rule> rules) {
+    return judge != null && !rules.isEmpty() && judge.mayApply(view.received(), rules, changed);
   }
 
   /** Refuses a message on whose wrong or missing value one of these rules depends. */

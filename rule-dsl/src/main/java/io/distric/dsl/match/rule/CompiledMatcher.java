@@ -12,6 +12,7 @@ import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.value.Value;
 import io.distric.dsl.value.ValueTooLargeException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -262,7 +263,7 @@ public final class CompiledMatcher implements Matcher {
     if (admission.checksActions()) {
       found.computeBodies();
     }
-    if (isUpgraded() && !view.isRefused() && (view.isSuspect() || view.slots().isDoubted())) {
+    if (isUpgraded() && !view.isRefused() && (view.slots().isDoubted() || mayRefuse(view))) {
       judge(view, found);
     }
   }
@@ -276,6 +277,19 @@ public final class CompiledMatcher implements Matcher {
   void admit(SlotView view) {
     schemas.select(view);
     admission.inspect(view);
+  }
+
+  /** Whether a rule that can apply to an admitted message reads a value of a wrong type. */
+  boolean mayRefuse(SlotView view) {
+    return view.isSuspect() && admission.mayRefuse(view, view.suspectReaders(this::readers));
+  }
+
+  private List<Rule> readers(BitSet slots) {
+    return Stream.of(layers)
+        .flatMap(Layer::rules)
+        .filter(it -> !it.isShadow() && it.readsAny(slots))
+        .map(CompiledRule::source)
+        .toList();
   }
 
   /** Drops the results if they depend on a value that a rule cannot judge. */

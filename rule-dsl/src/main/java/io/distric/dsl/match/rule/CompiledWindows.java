@@ -141,7 +141,8 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
 
   @Override
   public boolean isSuspect(MessageView message) {
-    return ((SlotView) message).isSuspect();
+    SlotView view = (SlotView) message;
+    return !sources.isEmpty() && ((CompiledMatcher) view.owner()).mayRefuse(view);
   }
 
   private static boolean applies(Source source, MessageSlots slots) {

@@ -1,5 +1,6 @@
 package io.distric.dsl.match.rule;
 
+import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.match.MessageView;
@@ -35,4 +36,14 @@ public interface Judge {
    */
   List<Violation> ofRules(
       Received message, List<Rule> rules, Set<String> matched, ChainProgress chains);
+
+  /** Returns the names of the values of windows that have a list or an object as their key. */
+  Set<String> withWrongKey(Received message);
+
+  /**
+   * Returns false only if none of these rules applies to a message, whatever its windows hold.
+   *
+   * @param changed the first steps of the fields that rules set
+   */
+  boolean mayApply(Received message, List<Rule> rules, Set<Expr.Segment> changed);
 }

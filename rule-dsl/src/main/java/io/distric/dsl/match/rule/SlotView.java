@@ -1,5 +1,6 @@
 package io.distric.dsl.match.rule;
 
+import io.distric.dsl.ast.Rule;
 import io.distric.dsl.ast.Scores;
 import io.distric.dsl.ast.Sender;
 import io.distric.dsl.match.DecoderLimits;
@@ -68,8 +69,13 @@ final class SlotView implements MessageView {
   private boolean refused;
   private Facts facts = Facts.NONE;
 
-  /** The slots within the fields that hold a value of a wrong type. */
+  /** The slots within the fields that have a wrong type, and of the windows with such a key. */
   private final BitSet suspects = new BitSet();
+
+  /** The slots of the last search in {@link #suspectReaders}, and its result. */
+  private final BitSet searched = new BitSet();
+
+  private List<Rule> readers = List.of();
 
   /** Number of edits that removed a field of the sender before the first rule. */
   private int removed;
@@ -285,12 +291,27 @@ final class SlotView implements MessageView {
     IntStream.of(trie.slotsUnder((String) trie.steps(slot)[0])).forEach(suspects::set);
   }
 
+  /** Notes that the values with this name are missing because their key has a wrong type. */
+  void suspectWindow(String name) {
+    trie.facts().getOrDefault(name, List.of()).forEach(suspects::set);
+  }
+
   boolean isSuspect() {
     return !suspects.isEmpty();
   }
 
   BitSet suspects() {
     return suspects;
+  }
+
+  /** Returns the rules that read a suspect slot. Messages of one kind have the same such slots. */
+  List<Rule> suspectReaders(Function<BitSet, List<Rule>> search) {
+    if (!searched.equals(suspects)) {
+      readers = search.apply(suspects);
+      searched.clear();
+      searched.or(suspects);
+    }
+    return readers;
   }
 
   /** Removes a field before the first rule. */

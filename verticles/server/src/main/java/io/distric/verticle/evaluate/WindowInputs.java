@@ -147,8 +147,11 @@ final class WindowInputs {
             ? withBasis(id, request, windowed, message, deadline)
             : new MessageFacts(id, request, windowed, catalog.version(), deadline);
     facts.decoded = decoded;
+    // The repetition of an accepted message gets its first receipt, whatever the counts are.
     boolean isSuspect =
-        catalog.matcher().windows().isSuspect(view) && !EndpointIds.isKnown(message, partitions);
+        windowed.origin() != Origin.ACCEPTED
+            && catalog.matcher().windows().isSuspect(view)
+            && !EndpointIds.isKnown(message, partitions);
     completeWithoutLog(facts, partition, isSuspect);
     batch.add(position, facts);
     return facts;
@@ -270,9 +273,10 @@ final class WindowInputs {
       return;
     }
     facts.previewed = lacksRoom;
-    Optional<WindowValues> preview = parts.access().log().machine().previewInMemory(facts.windowed);
-    WindowValues values = preview.orElseGet(() -> valuesAlone(facts.windowed));
-    if (values.conflict() || (preview.isEmpty() && !isSuspect)) {
+    // Counting brings a key back from the disk, so its next message is tried.
+    WindowValues values =
+        parts.access().log().machine().previewInMemory(facts.windowed).orElse(null);
+    if (values == null || values.conflict()) {
       return;
     }
     Matches expected = match(facts, values);
@@ -280,8 +284,7 @@ final class WindowInputs {
       facts.refuse(Refusals.of(view.violations()));
       return;
     }
-    // Counting brings a key back from the disk, so its next message is tried for room.
-    if (!lacksRoom || preview.isEmpty()) {
+    if (!lacksRoom) {
       return;
     }
     if (parts.access().starts(expected, partition, id -> full || limit.orElseThrow().refuses(id))) {
