@@ -129,8 +129,8 @@ SCRIPT
   new_project typescript --lang typescript
   step typescript npm install --no-audit --no-fund
   # A project of another release has another file.
-  mv distric-library/*.tgz distric-library/distric-1.0.0.tgz
-  sed -i "s/distric-$version.tgz/distric-1.0.0.tgz/" package.json package-lock.json
+  mv distric-library/*.tgz distric-library/distric-1.0.tgz
+  sed -i "s/distric-$version.tgz/distric-1.0.tgz/" package.json package-lock.json
   step typescript distric init --lang typescript --update-library
   step typescript sh -ec "$(sed -n 's/^next, in the project: //p' "$work/step.log"); npm ci"
   # One of the tests runs a task with a real node.
