@@ -113,9 +113,9 @@ final class IdsOnDiskTest {
       await(
           "the size is known",
           () -> node.get("/metrics").body().matches("(?s).*\ndistric_overflow_bytes\\S* [1-9].*"));
-      String free = node.get("/metrics").body().split("\ndistric_disk_free_bytes\\S* ")[1];
+      String free = node.get("/metrics").body().split("\ndistric_disk_free_bytes\\S* ", 2)[1];
       assertEquals(
-          Files.getFileStore(dir).getUsableSpace(),
+          (double) Files.getFileStore(dir).getUsableSpace(),
           Double.parseDouble(free.lines().findFirst().orElseThrow()),
           2e9);
     }
