@@ -72,6 +72,23 @@ final class WrongTypesTest {
           a > limits.gold.max                     | {'a':'90:00'}             | refused /a
           a > CODES[0]                            | {'a':'9000s'}             | refused /a
           a > limits[t].wait                      | {'a':'9000s','t':'gold'}  | r
+          a > limits[t].zip                       | {'a':'20000','t':'gold'}  | r
+          a > "10000"                             | {'a':'20000'}             | r
+          a + b == "12"                           | {'a':'1','b':'2'}         | r
+          a < now()                               | {'a':'1960-01-01'}        | r
+          number(a) > 1000                        | {'a':'9000'}              | r
+          """)
+  void shouldRefuseAWrongTypeInAnOrderComparison(String when, String json, String result)
+      throws MalformedMessage {
+    assertResult(when, json, result);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
           a > b                                   | {'a':'10000','b':'900'}   | refused /a
           a > b                                   | {'a':'1.0','b':'1'}       | refused /a
           a > b                                   | {'a':'9h','b':'12h'}      | refused /a
@@ -91,13 +108,8 @@ final class WrongTypesTest {
           a > b and now() - a < now()             | {'a':'9h','b':'8h'}       | r
           duration(a) < duration(b)               | {'a':'9h','b':'12h'}      | r
           a > b                                   | {'a':'b','b':'a'}         | r
-          a > limits[t].zip                       | {'a':'20000','t':'gold'}  | r
-          a > "10000"                             | {'a':'20000'}             | r
-          a + b == "12"                           | {'a':'1','b':'2'}         | r
-          a < now()                               | {'a':'1960-01-01'}        | r
-          number(a) > 1000                        | {'a':'9000'}              | r
           """)
-  void shouldRefuseAWrongTypeInAnOrderComparison(String when, String json, String result)
+  void shouldRefuseTwoTextsWhoseValuesHaveAnotherOrder(String when, String json, String result)
       throws MalformedMessage {
     assertResult(when, json, result);
   }
