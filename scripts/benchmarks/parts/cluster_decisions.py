@@ -12,7 +12,7 @@ from benchmarks.run import Part, Run
 RATES = {"slow": 200, "medium": 1000, "fast": payments.SINGLE_RATE}
 ROWS = [(speed, it) for speed in RATES for it in turns.PLACES if speed != "medium" or it == "all"]
 TURN_SECONDS = 2
-BATCH_WARMUP_SECONDS = 30
+BATCH_WARMUP_SECONDS = 90
 SINGLE_WARMUP_SECONDS = 65
 ETCD_WARMUP_SECONDS = 3
 
