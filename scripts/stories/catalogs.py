@@ -8,12 +8,15 @@ from random import Random
 from stories import parts
 
 FIELDS = ("id", "n", "v", "day", "list", "path", "pause")
+# Only a rule on a declared message can start a workflow with `steps`.
+SENT = f"message Sent match to is present {{ {'  '.join(f'{it}: any' for it in ('to', *FIELDS))} }}"
 FIRST = 'task first: http.post { url: "$URL", body: { fee: 1 } } undo { task unfirst: $CALL }'
 DEPTH_MAX = 2
 SAGA_SHARE = 0.6
-TRIES_MAX = 40
-# These errors come from the small frame around a part, such as a workflow without the signal.
-INTENDED = "// intended: R341, R376, R526, R529, R532\n"
+TRIES_MAX = 200
+CONNECTION_SHARE = 0.1
+# A story needs these mistakes, such as a signal for which no step waits.
+INTENDED = "// intended: R341, R342, R376, R490, R526, R528, R529, R532, R841, R881\n"
 
 
 class Catalog:
@@ -22,7 +25,7 @@ class Catalog:
     def __init__(self, random: Random, partner: str, apply: Callable[[str], bool]) -> None:
         self.random = random
         self.partner = partner
-        self.apply = apply
+        self.apply: Callable[[str], bool] = lambda text: apply(INTENDED + text)
         self.names = (f"s{number}" for number in itertools.count())
         self.workflows: dict[str, str] = {}
         self.rules: list[str] = []
@@ -33,15 +36,22 @@ class Catalog:
     def probe(self, accepts: Callable[[str], bool]) -> list[str]:
         """Finds the parts that the release accepts, and returns the others."""
         self.apply(f'connection partner {{ url "{self.partner}" }}')
+        self.apply(SENT)
         self.apply("workflow leaf { task first: core.noop }")
         self.is_saga = False
-        self.known = {"values": ["1"], "steps": ["$TASK"], "graph": [], "ordered": []}
-        self.known |= {"options": [], "conditions": []}
+        undone = "task $ID: $CALL $AFTER undo { task u$ID: $CALL }"
+        self.known = {"values": ["1"], "steps": [undone], "graph": [], "ordered": []}
+        self.known |= {"options": [], "conditions": [], "connections": []}
+        self.known |= {"paths": ["pay"], "undos": parts.UNDOS[:1]}
         first = "task first: $CALL"
+        call = "workflow p { task first: http.post { %s } }"
         frames = {
+            "paths": (parts.PATHS, call % f'url: "{self.partner}/%s"'),
             "values": (parts.VALUES, "workflow p { task first: core.echo { v: %s } }"),
             "conditions": (parts.CONDITIONS, "workflow p { task first: core.noop if %s }"),
             "options": (parts.TASK_OPTIONS, "workflow p { task first: $CALL with { %s } }"),
+            "connections": (parts.CONNECTIONS, call),
+            "undos": (parts.UNDOS, f"workflow p {{ {first} %s }}"),
             "defaults": (parts.DEFAULTS, f"workflow p {{ defaults {{ %s }} {first} }}"),
             "headers": (parts.HEADERS, f"workflow p {{ {first} %s }}"),
             "steps": (parts.STEPS, f"workflow p {{ {first} %s }}"),
@@ -54,10 +64,10 @@ class Catalog:
             with_undo = text.replace("workflow p {", "workflow p { defaults { auto_undo: true }")
             return accepts(text) or accepts(INTENDED + with_undo)
 
-        found = {
-            kind: [it for it in all_parts if is_known(self.example(frame % it))]
-            for kind, (all_parts, frame) in frames.items()
-        }
+        found = {}
+        for kind, (all_parts, frame) in frames.items():
+            self.ordered = kind == "ordered"
+            found[kind] = [it for it in all_parts if is_known(self.example(frame % it))]
         self.known = found
         return [it for kind in frames for it in frames[kind][0] if it not in found[kind]]
 
@@ -77,7 +87,8 @@ class Catalog:
         for action in [parts.ACTIONS[0], *self.random.choices(self.known["actions"], k=4)]:
             rule = f"r{len(self.rules)}"
             filled = self.fill(action.replace("$FLOW", name), 0, "")
-            if self.apply(f'rule {rule} {{ when to == "{rule}"  {filled} }}'):
+            body = f'when to == "{rule}"  {filled}'
+            if any(self.apply(f"rule {rule} {{ {on} {body} }}") for on in ("", "on Sent")):
                 self.rules.append(rule)
 
     def change_workflow(self) -> str:
@@ -131,10 +142,11 @@ class Catalog:
 
     def task(self) -> str:
         text = "task $ID: $CALL $AFTER"
-        if self.known["conditions"] and self.random.random() < 0.15:
+        if self.known["conditions"] and not self.ordered and self.random.random() < 0.15:
             text += " if " + self.random.choice(self.known["conditions"])
         text += f" with {{ {', '.join(filter(None, ['timeout: 1s', self.some('options', 2)]))} }}"
-        return text + (" undo { task u$ID: $CALL }" if self.random.random() < 0.7 else "")
+        undo = self.random.choice(self.known["undos"]) if self.random.random() < 0.75 else ""
+        return f"{text} {undo}"
 
     def some(self, kind: str, most: int) -> str:
         count = self.random.randint(0, most) if self.known[kind] else 0
@@ -163,12 +175,15 @@ class Catalog:
         unusual = not self.is_saga and self.random.random() < 0.3
         match word:
             case "URL":
-                return f"{self.partner}/{self.random.choice(parts.PATHS) if unusual else 'pay'}"
+                path = self.random.choice(self.known["paths"]) if unusual else "pay"
+                return f"{self.partner}/{path}"
             case "CALL":
                 usual = self.random.choice(["input.n", "first.result.body.n"][: 1 + self.is_saga])
                 value = self.random.choice(self.known["values"]) if unusual else usual
-                url = self.value("URL")
-                return f'http.post {{ url: "{url}", body: {{ v: {value}, fee: 1 }} }}'
+                server = f'url: "{self.value("URL")}"'
+                if self.known["connections"] and self.random.random() < CONNECTION_SHARE:
+                    server = self.random.choice(self.known["connections"])
+                return f"http.post {{ {server}, body: {{ v: {value}, fee: 1 }} }}"
             case "RISK":
                 return f'http.post {{ url: "{self.partner}/risky", body: {{ fee: 1 }} }}'
             case "CHILD":

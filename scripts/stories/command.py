@@ -14,9 +14,12 @@ from stories.story import Story
 
 ROOT = Path(__file__).resolve().parents[2]
 REPLAY = ROOT / "runtime/core/src/test/java/io/distric/workflow/released/LogReplay.java"
+# From this engine level on, a single node waits for an operator to finish its upgrade.
+FINISHED_BY_HAND = 13
 
 
 def main() -> None:
+    levels = {it.commit: it.level for it in releases(ROOT)}
     parser = argparse.ArgumentParser(
         description="Lets releases play a random story, and stores the log of its partition with"
         " the results that the last of these releases computes."
@@ -25,11 +28,12 @@ def main() -> None:
     parser.add_argument(
         "releases",
         nargs="+",
-        choices=[it.commit for it in releases(ROOT)],
+        choices=[*levels],
         help="each is killed after its part, and the next one continues with its data",
     )
     parser.add_argument("--workflows", type=int, default=12, help="new workflows in each part")
     parser.add_argument("--actions", type=int, default=700, help="requests in each part")
+    parser.add_argument("--jar", type=Path, help="the jar of the last release; default: build it")
     options = parser.parse_args()
     file = ROOT / RELEASED / "logs" / f"{options.name}.txt.gz"
     if file.exists():
@@ -42,10 +46,14 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as folder:
         copies: list[str] = []
         for commit in options.releases:
-            jar = find("release", commit)
+            is_built = options.jar and commit == options.releases[-1]
+            jar = str(options.jar.resolve()) if is_built else find("release", commit)
             node = Node([*java, "-jar", jar, "dev", "--set", "node.id=n0"], Path(folder, "n0"))
             try:
                 node.await_ready()
+                if copies and levels[commit] >= FINISHED_BY_HAND:
+                    story.act(node, options.actions // 4)
+                    finish_upgrade([*java, "-jar", jar], node)
                 refused = story.play(node, options.workflows, options.actions)
             finally:
                 node.kill()
@@ -59,6 +67,14 @@ def main() -> None:
         raise SystemExit(f"The log has no complete story: {counts}. Check the class LogReplay.")
     file.write_bytes(gzip.compress(text, mtime=0))
     print(f"{file}: {counts}")
+
+
+def finish_upgrade(program: list[str], node: Node) -> None:
+    url = f"http://127.0.0.1:{node.port}"
+    command = [*program, "cluster", "finish-upgrade", "--accept-all", "--url", url]
+    done = subprocess.run(command, capture_output=True, text=True)
+    if done.returncode != 0:
+        raise SystemExit(f"The node has not finished its upgrade:\n{done.stdout}{done.stderr}")
 
 
 def find(tool: str, *arguments: str) -> str:

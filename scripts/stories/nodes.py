@@ -2,6 +2,7 @@
 
 import http.client
 import json
+import os
 import socket
 import subprocess
 import threading
@@ -14,6 +15,7 @@ from typing import Any
 START_SECONDS = 300
 # Longer than the time-out of the tasks.
 SILENCE_SECONDS = 1.5
+HOOK_TOKEN = "story-hook-not-a-secret"
 STATUSES = [303, 400, 400, 401, 402, 404, 407, 409, 422, 429, 500, 500, 503, 503]
 
 
@@ -30,9 +32,10 @@ class Node:
         self.port = free_port()
         self.output = data.with_suffix(".log")
         flags = ["--data", str(data), "--http-port", str(self.port), "--insecure"]
+        environment = {**os.environ, "DISTRIC_SECRET_HOOK": HOOK_TOKEN}
         with self.output.open("a") as output:
             self.process = subprocess.Popen(
-                command + flags, cwd=data.parent, stdout=output, stderr=output
+                command + flags, cwd=data.parent, env=environment, stdout=output, stderr=output
             )
 
     def await_ready(self) -> None:
@@ -51,9 +54,10 @@ class Node:
         is_text = isinstance(body, str)
         text = body if is_text else "" if body is None else json.dumps(body)
         kind = "text/x-distric" if is_text else "application/json"
+        token = {"x-token": HOOK_TOKEN} if path.startswith("/hooks/") else {}
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=60)
         try:
-            connection.request(method, path, text.encode(), {"content-type": kind})
+            connection.request(method, path, text.encode(), {"content-type": kind, **token})
             response = connection.getresponse()
             answer = response.read()
             return response.status, json.loads(answer) if answer.startswith(b"{") else {}
@@ -75,9 +79,10 @@ def start_partner(random: Random) -> ThreadingHTTPServer:
                 return
             time.sleep(random.choice([0, 0, 0.05, 0.4]))
             body = b'{"n": ' if chance < 0.06 else b'{"n": %d}' % random.randrange(8)
-            fails = chance > (0.45 if self.path == "/risky" else 0.92)
-            self.send_response(random.choice(STATUSES) if fails else 200)
-            if chance > 0.96:
+            is_busy = self.path == "/busy"
+            fails = chance > (0.45 if is_busy or self.path == "/risky" else 0.92)
+            self.send_response(random.choice([429, 503] if is_busy else STATUSES) if fails else 200)
+            if chance > (0.8 if is_busy else 0.96):
                 self.send_header("retry-after", "1")
             self.send_header("content-type", "application/json")
             self.send_header("content-length", str(len(body)))

@@ -14,6 +14,7 @@ VALUES = [
     "input.v ?? 0",
     "input.n * 2",
     "input.n / 3",
+    "input.n / 3 * 3",
     "input.list[-1]",
     '"${input.id}-${input.v}"',
     "input.day > @2027-03-05T03:00:00Z",
@@ -25,7 +26,23 @@ VALUES = [
     "instance.started_by",
 ]
 
-PATHS = ["pay", "pay/${input.id}", "find?q=${input.id}", "${input.path}", "a/${input.path}/b"]
+PATHS = [
+    "pay",
+    "pay/${input.id}",
+    "find?q=${input.id}",
+    "${input.path}",
+    "a/${input.path}/b",
+    "a/${raw(input.path)}",
+]
+
+# Some calls have one of these in place of their URL.
+CONNECTIONS = ['connection: "partner", path: "/busy"']
+
+UNDOS = [
+    *["undo { task u$ID: $CALL }"] * 4,
+    "undo { task u$ID: $RISK with { timeout: 1s } }",
+    "undo {}",
+]
 
 CONDITIONS = ["input.n != 1", "input.v > 1", "input.none == 1", "input.n < 3"]
 
@@ -72,6 +89,7 @@ HEADERS = [
     'key input.id with { on_running: "replace" }',
     "key input.id with { once: 5s }",
     'key input.id with { once: 5s, other_input: "fail" }',
+    'key input.id with { once: 5s, other_input: "skip" }',
     "labels { customer: input.id, day: input.day }",
     "state { n: input.n }",
     'allow { start: ["client", "admin"], signal: ["client", "admin"] }',
@@ -95,6 +113,8 @@ STEPS = [
     "wait $ID: input.pause $AFTER",
     'wait $ID: signal("go") $AFTER with { timeout: 4s }',
     'wait $ID: signal("go") $AFTER with { timeout: 1s, optional: true }',
+    'wait $ID: signal("go") $AFTER with { until: clock() + 1s }',
+    'wait $ID: signal("go") $AFTER with { until: clock() - 200ms }',
     'wait $ID: signal("go", "stop") $AFTER with { payload: { n: "int" }, timeout: 8s }',
     'wait $ID: signal("go") $AFTER with { roles: ["admin"], timeout: 8s }',
     'wait $ID: approval("go") $AFTER with { roles: ["admin"], timeout: 8s }',
@@ -115,7 +135,10 @@ STEPS = [
     "finish $ID: { early: true } $AFTER if input.n == 3",
 ]
 
-GRAPH_STEPS = ["switch $ID: input.n $AFTER { case 1 { $STEPS } case 2 { $TASK } else { $STEPS } }"]
+GRAPH_STEPS = [
+    "switch $ID: input.n $AFTER { case 1 { $STEPS } case 2 { $TASK } else { $STEPS } }",
+    'escalate $ID: "by_hand" $AFTER if input.n == 1',
+]
 
 ORDERED_STEPS = [
     "commit",
@@ -123,6 +146,8 @@ ORDERED_STEPS = [
     "parallel { $TASK  steps { $STEPS } }",
     "task $ID: $CALL with { timeout: 1s } undo { task u$ID: $CALL } on refusal { $TASK continue }",
     'task $ID: $CALL with { timeout: 1s } on refusal { fail f$ID: "refused" }',
+    'task $ID: $RISK with { timeout: 1s, refusals: [404] } on refusal { escalate e$ID: "gone" }',
+    'if input.n == 1 { $STEPS  escalate $ID: "by_hand" }',
     'wait $ID: signal("go") with { timeout: 1s } on timeout { $TASK  continue }',
 ]
 
@@ -138,6 +163,7 @@ ACTIONS = [
     "run $FLOW $INPUT with { delay: 500ms }",
     "run $FLOW $INPUT  reply { n: n }",
     "signal $FLOW.go { n: n } with { key: id }",
+    "signal $FLOW.go { n: n } with { key: id, drop: true }",
     "signal $FLOW.go { n: n } with { key: id, keep: 3s }",
     "signal $FLOW.go { n: n } with { key: id, start: $INPUT }",
     "signal $FLOW.stop with { labels: { customer: id } }",
@@ -145,3 +171,8 @@ ACTIONS = [
 ]
 
 SCHEDULE = 'schedule often "* * * * *" run $FLOW { id: "planned", n: 2, list: [1], path: "p" }'
+
+ENDPOINT = """
+endpoint lists { verify bearer(secret("hook"), { header: "X-Token" })  each items }
+rule listed { when from_endpoint("lists")  emit "listed" }
+"""

@@ -36,29 +36,40 @@ class Story:
     def play(self, node: Node, workflows: int, actions: int) -> list[str]:
         """Returns the parts of catalogs that the node has refused."""
         self.node = node
-        refused = self.catalog.probe(lambda text: self.apply(text, "?dry_run=true"))
+        refused = self.catalog.probe(lambda text: self.apply(text, "dry_run=true"))
         for _ in range(workflows):
             self.catalog.add_workflow()
         self.apply(parts.SCHEDULE.replace("$FLOW", "w0"))
+        self.apply(parts.ENDPOINT)
+        self.act(node, actions)
+        return refused
+
+    def act(self, node: Node, actions: int) -> None:
+        self.node = node
         weights: dict[Callable[[], None], int] = {
             self.send_message: 40,
             self.send_signal: 18,
             self.repair: 20,
             self.cancel: 5,
             self.move: 4,
+            self.settle_request: 4,
             self.pause: 2,
+            self.send_list: 1,
         }
         self.send_message()
         for action in self.random.choices([*weights], [*weights.values()], k=actions):
             action()
             time.sleep(PAUSE_SECONDS)
-        return refused
 
     def post(self, path: str, body: Any = None) -> Any:
         return self.node.send("POST", f"/api/v1/{path}", body)[1]
 
     def apply(self, text: str, query: str = "") -> bool:
-        return self.node.send("POST", f"/api/v1/catalog{query}", text)[0] in (200, 201)
+        path = f"/api/v1/catalog?{query}"
+        status = self.node.send("POST", path, text)[0]
+        if status == 409:
+            status = self.node.send("POST", f"{path}&accept_effects=true", text)[0]
+        return status in (200, 201)
 
     def instance(self, status: str) -> str:
         """Returns a recent instance, which mostly has a status."""
@@ -86,6 +97,17 @@ class Story:
         name = self.random.choice(["go", "go", "go", "stop"])
         payload = {"n": self.random.choice(VALUES["n"])}
         self.post(f"{self.instance('running')}/signals", {"name": name, "payload": payload})
+
+    def send_list(self) -> None:
+        """Sends an endpoint a list with an element that is no message."""
+        self.node.send("POST", "/hooks/lists", {"items": [USUAL, self.random.choice(VALUES["n"])]})
+
+    def settle_request(self) -> None:
+        """Delivers or discards a dead letter that is no instance."""
+        listed = self.node.send("GET", "/api/v1/dead-letters/requests?limit=20")[1]
+        if ids := [it["id"] for it in listed.get("requests", [])]:
+            action = self.random.choice(["deliver", "deliver", "discard"])
+            self.post(f"dead-letters/requests/{action}", {"ids": [self.random.choice(ids)]})
 
     def cancel(self) -> None:
         request = self.instance("running") + self.random.choice(
