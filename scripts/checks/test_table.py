@@ -16,7 +16,7 @@ REQUIRED = [shard for shard in SHARDS if shard.lane != OPTIONAL_LANE]
 CLASSES = {shard.name: TREE.test_classes(shard) for shard in SHARDS}
 TOOLS = {
     *("check", "extension", "lane", "libraries", "model-samples"),
-    *("publication", "record-logs", "record-release", "test"),
+    *("publication", "record-logs", "record-release", "record-sample", "test"),
 }
 
 

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from checks.releases import RELEASES, releases
 from recordings import manual, tour
-from recordings.node import Node
+from recordings.node import SECRET, SETTINGS, Node
 from recordings.recording import Recording
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -34,8 +34,9 @@ def main() -> None:
 
     with (
         tempfile.TemporaryDirectory() as folder,
-        Node(arguments.jar.resolve(), Path(folder), secrets) as node,
+        Node(arguments.jar.resolve(), Path(folder), SETTINGS) as node,
     ):
+        node.start({}, {f"DISTRIC_SECRET_{name.upper()}": SECRET for name in secrets})
         recording = Recording(node)
         tour.record(recording, TOUR)
         manual.record(recording, arguments.manual)

@@ -39,48 +39,57 @@ Sender = Callable[[str, str, dict[str, str]], Answer]
 
 
 class Node:
-    """Runs `distric dev` from a jar, in a new folder."""
+    """Runs `distric dev` from a jar, in a new folder. The end of a `with` block kills it."""
 
-    def __init__(self, jar: Path, folder: Path, secrets: Iterable[str]) -> None:
+    def __init__(self, jar: Path, folder: Path, settings: dict[str, str]) -> None:
         self.folder = folder
+        self.settings = settings
         java = Path(os.environ["JAVA_HOME"], "bin/java") if "JAVA_HOME" in os.environ else "java"
         self.program = [str(java), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx1g"]
         self.jar = ["-jar", str(jar)]
         self.environment = {k: v for k, v in os.environ.items() if not k.startswith("DISTRIC_")}
-        self.secrets = {f"DISTRIC_SECRET_{name.upper()}": SECRET for name in secrets}
+        self.process: subprocess.Popen[bytes] | None = None
         self.forward: Sender = self.send
+        self.partner: Sender = echo
         self.server = ThreadingHTTPServer(("127.0.0.1", 0), handler(self))
         self.mock = f"http://127.0.0.1:{self.server.server_port}"
 
     def __enter__(self) -> "Node":
         threading.Thread(target=self.server.serve_forever, daemon=True).start()
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.kill()
+        self.server.shutdown()
+
+    def start(self, settings: dict[str, str], variables: dict[str, str]) -> None:
+        """Starts the process with further settings, also on the data of a killed one."""
         command = [*self.program, *self.jar, "dev", "--data", "data", "--http-port", "0"]
-        for key, value in SETTINGS.items():
+        for key, value in (self.settings | settings).items():
             command += ["--set", f"{key}={value}"]
+        announcement = self.folder / "data/node.json"
+        announcement.unlink(missing_ok=True)
         log = self.folder / "log"
         with log.open("w") as output:
             self.process = subprocess.Popen(
                 command,
                 cwd=self.folder,
-                env={**self.environment, **self.secrets},
+                env={**self.environment, **variables},
                 stdout=output,
                 stderr=output,
             )
-        announcement = self.folder / "data/node.json"
         deadline = time.monotonic() + 120
         while not announcement.exists():
             if self.process.poll() is not None or time.monotonic() > deadline:
-                self.process.kill()
                 raise SystemExit(f"The node did not start:\n{log.read_text()}")
             time.sleep(0.1)
         self.address = json.loads(announcement.read_text())["listen"]["http"]
         self.key = (self.folder / "data/key").read_text().strip()
-        return self
 
-    def __exit__(self, *_: object) -> None:
-        self.process.kill()
-        self.process.wait()
-        self.server.shutdown()
+    def kill(self) -> None:
+        if self.process:
+            self.process.kill()
+            self.process.wait()
 
     def send(self, request: str, body: str = "", headers: dict[str, str] | None = None) -> Answer:
         """Sends a request such as `GET /health/live`, by default with the key of the node."""
@@ -101,17 +110,20 @@ class Node:
 
     def command(self, words: list[str], folder: Path) -> None:
         """Runs a command of the release. Its requests go to `forward`."""
+        done = self.run([*words, "--url", self.mock], folder)
+        if done.returncode != 0:
+            print(f"  distric {' '.join(words)}: {(done.stderr + done.stdout).strip()[:200]}")
+
+    def run(self, words: Iterable[str], folder: Path) -> subprocess.CompletedProcess[str]:
         cache = ["-XX:+AutoCreateSharedArchive", f"-XX:SharedArchiveFile={self.folder}/classes"]
-        done = subprocess.run(
-            [*self.program, *cache, "-Xlog:disable", *self.jar, *words, "--url", self.mock],
+        return subprocess.run(
+            [*self.program, *cache, "-Xlog:disable", *self.jar, *words],
             cwd=folder,
             env=self.environment | {"DISTRIC_KEY": self.key},
             capture_output=True,
             text=True,
             timeout=120,
         )
-        if done.returncode != 0:
-            print(f"  distric {' '.join(words)}: {(done.stderr + done.stdout).strip()[:200]}")
 
 
 def events(response: http.client.HTTPResponse) -> str:
@@ -126,22 +138,25 @@ def events(response: http.client.HTTPResponse) -> str:
     return text
 
 
+def echo(request: str, body: str, headers: dict[str, str]) -> Answer:
+    """Answers a task with its own request."""
+    sent = {"request": request, "sent": body, "key": headers.get("idempotency-key")}
+    sent["access_token"] = "token-of-the-mock"
+    return Answer(200, {"content-type": "application/json"}, json.dumps(sent))
+
+
 def handler(node: Node) -> type[BaseHTTPRequestHandler]:
-    """Passes the requests of commands on to the node, and answers tasks with their own request."""
+    """Passes the requests of commands on to the node, and those of tasks to its partner."""
 
     class Handler(BaseHTTPRequestHandler):
         def answer(self) -> None:
             request = f"{self.command} {self.path}"
             body = self.rfile.read(int(self.headers["content-length"] or 0)).decode()
-            if self.path.startswith("/api/v1/"):
-                headers = {it: self.headers[it] for it in HEADERS_OF_CLIENTS if it in self.headers}
-                answer = node.forward(request, body, headers)
-            else:
-                echo = {"request": request, "sent": body, "key": self.headers["idempotency-key"]}
-                echo["access_token"] = "token-of-the-mock"
-                answer = Answer(200, {"content-type": "application/json"}, json.dumps(echo))
+            headers = {it: self.headers[it] for it in HEADERS_OF_CLIENTS if it in self.headers}
+            receiver = node.forward if self.path.startswith("/api/v1/") else node.partner
+            answer = receiver(request, body, headers)
             self.send_response(answer.status)
-            for name in answer.headers.keys() & {"content-type", "etag", "location"}:
+            for name in answer.headers.keys() & {"content-type", "etag", "location", "retry-after"}:
                 self.send_header(name, answer.headers[name])
             self.send_header("content-length", str(len(answer.text.encode())))
             self.end_headers()

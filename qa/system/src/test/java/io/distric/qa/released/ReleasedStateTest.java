@@ -33,6 +33,9 @@ final class ReleasedStateTest {
       Map.of(
           "DISTRIC_COORDINATE_PARTITIONS", "coordinate.partitions",
           "DISTRIC_COORDINATE_DEDUP_WINDOW", "coordinate.dedupWindow",
+          "DISTRIC_COORDINATE_STRAY_SIGNAL_RETENTION", "coordinate.straySignalRetention",
+          "DISTRIC_COORDINATE_HARMLESS_DEAD_LETTER_RETENTION",
+              "coordinate.harmlessDeadLetterRetention",
           "DISTRIC_JOURNAL_RETENTION", "journal.retention",
           "DISTRIC_CONSOLE_LOGIN_DURATION", "console.loginDuration",
           "DISTRIC_EXECUTE_LABELS", "execute.labels",
