@@ -28,16 +28,28 @@ def warm_cases(run: Run, side: str, case: turns.Case, warmup: float) -> dict[str
     }
 
 
+def measure_batches(run: Run, clusters: dict[str, nodes.Cluster], batches: list[bytes]) -> None:
+    rates: dict[str, list[float]] = {side: [] for side in clusters}
+    for number in run.turns(4):
+        for side in list(clusters)[:: -1 if number % 2 else 1]:
+            with payments.flood(clusters[side], batches) as done:
+                time.sleep(run.seconds(TURN_SECONDS))
+                rates[side].append(loads.turn(run.seconds(2 * TURN_SECONDS), done, {}).rate)
+    for side, own in rates.items():
+        run.record(f"{side}batch_rate", own, "/s")
+
+
 def measure(run: Run) -> None:
     messages = payments.sample(run)
+    batches = payments.batches(messages)
     cases: dict[str, turns.Case] = {}
+    clusters: dict[str, nodes.Cluster] = {}
     with ExitStack() as stack:
         for side, product in run.options.sides().items():
             cluster = stack.enter_context(nodes.start(product, payments.CLUSTER, run.folder))
-            with payments.flood(cluster, payments.batches(messages)) as done:
+            clusters[side] = cluster
+            with payments.flood(cluster, batches):
                 time.sleep(run.seconds(BATCH_WARMUP_SECONDS))
-                batches = [loads.turn(run.seconds(2), done, {}) for _ in run.turns(3)]
-            run.record(f"{side}batch_rate", (turn.rate for turn in batches), "/s")
             ports = partial(cluster.ports, nodes.FACTS_LOG)
             members = [it.process for it in cluster.nodes]
             case = turns.Case(
@@ -49,6 +61,7 @@ def measure(run: Run) -> None:
         case = turns.Case(etcd_ports, etcd.puts(), RATES["fast"], TURN_SECONDS, members)
         cases |= warm_cases(run, "etcd_", case, ETCD_WARMUP_SECONDS)
         found = turns.alternate(run, cases, rounds=3)
+        measure_batches(run, clusters, batches)
     for name, own in found.items():
         turns.record(run, name, own, "p50", "p99")
     for side in run.options.sides():
