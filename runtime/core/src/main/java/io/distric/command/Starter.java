@@ -95,7 +95,12 @@ public final class Starter {
 
   /** Returns the ended instance that a message starts again; empty for other messages. */
   public static Optional<UUID> repeatedBy(String messageId, TaggedFields run) {
-    return run.text(Field.RETRIED_BY) != null && RETRY_ID.matcher(messageId).matches()
+    return run.text(Field.RETRIED_BY) != null ? endedIn(messageId) : Optional.empty();
+  }
+
+  /** Returns the ended instance in the message id of a restart; empty for other ids. */
+  public static Optional<UUID> endedIn(String messageId) {
+    return RETRY_ID.matcher(messageId).matches()
         ? Optional.of(UUID.fromString(messageId.substring(RETRY_PREFIX.length())))
         : Optional.empty();
   }

@@ -2,6 +2,7 @@ package io.distric.workflow.decide;
 
 import io.distric.command.Command.SendSignal;
 import io.distric.command.EngineFeature;
+import io.distric.command.Starter;
 import io.distric.workflow.decide.draft.Decision;
 import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.effects.WithheldSignals;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,14 +41,12 @@ final class SignalProcessor {
   void decide(Decision decision, SendSignal command) {
     InstanceState receiver = state.instances.get(command.instance());
     List<String> ids = ids(decision, command, receiver);
-    long arrival = decision.now();
     for (String id : ids) {
       DedupRecord known = state.dedup.find(SentSignal.client(command.sender()), id);
       if (known != null && !isBeforeRestart(decision, command, known, receiver)) {
         rejectIfDifferent(decision, command, known);
         return;
       }
-      arrival = known == null ? arrival : Math.min(arrival, known.time());
     }
     if (receiver == null || receiver.phase == Phase.HELD) {
       decision.reject(
@@ -62,7 +62,8 @@ final class SignalProcessor {
     Signal signal =
         new Signal(command.name(), command.payload(), command.sender(), roles, signalId);
     if (decision.has(EngineFeature.DEAD_REQUESTS)) {
-      signal = signal.from(SignalOrigin.direct(arrival, command.drop()));
+      signal =
+          signal.from(SignalOrigin.direct(firstArrival(command, receiver, ids), command.drop()));
     }
     Outcome.Rejection refusal =
         command.afterRestart() && decision.has(EngineFeature.SIGNAL_ADVICE)
@@ -94,6 +95,21 @@ final class SignalProcessor {
         SignalDelivery.link(state, decision, receiver, signal);
       }
     }
+  }
+
+  /** A signal that is repeated after a restart is known by its business key, or by the old id. */
+  private long firstArrival(SendSignal command, InstanceState receiver, List<String> ids) {
+    String key = command.key();
+    if (!command.afterRestart() || key == null) {
+      return state.now;
+    }
+    Stream<String> ofOldInstance =
+        Starter.endedIn(receiver.header.messageId).stream()
+            .map(old -> SentSignal.Key.of(command.sender(), old, key).id());
+    return Stream.concat(ids.stream(), ofOldInstance)
+        .flatMap(id -> Stream.ofNullable(state.dedup.find(SentSignal.client(command.sender()), id)))
+        .mapToLong(DedupRecord::time)
+        .reduce(state.now, Math::min);
   }
 
   /** Returns whether a signal that is repeated after a restart is known only from before it. */

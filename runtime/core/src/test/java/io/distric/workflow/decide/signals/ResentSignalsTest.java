@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,8 +70,8 @@ final class ResentSignalsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void shouldJudgeARepeatedSignalByItsFirstArrival(boolean direct) {
+  @ValueSource(strings = {"message", "business key", "id"})
+  void shouldJudgeARepeatedSignalByItsFirstArrival(String route) {
     // given
     String workflow =
         """
@@ -87,13 +88,14 @@ final class ResentSignalsTest {
     rig = new SignalRig(TestWorld.upgraded(workflow));
     UUID first = start();
     Command payment = payment(0);
-    rig.world.run(direct ? direct(first, false) : payment);
+    String businessKey = route.equals("id") ? null : "L";
+    rig.world.run(route.equals("message") ? payment : direct(first, businessKey, false));
     rig.world.advance(HOUR / 2);
     rig.world.advance(HOUR);
 
     // when
     UUID second = restart(first);
-    rig.world.run(direct ? direct(second, true) : payment);
+    rig.world.run(route.equals("message") ? payment : direct(second, businessKey, true));
     rig.world.advance(HOUR);
     rig.world.advance(0);
 
@@ -300,13 +302,17 @@ final class ResentSignalsTest {
   }
 
   private static Command direct(UUID instance, boolean afterRestart) {
+    return direct(instance, "L", afterRestart);
+  }
+
+  private static Command direct(UUID instance, @Nullable String businessKey, boolean afterRestart) {
     return new Command.SendSignal(
         instance,
         "paid",
         TestWorld.json("{'n':2}"),
         "ann",
         "k",
-        "L",
+        businessKey,
         List.of("finance"),
         afterRestart,
         null);
