@@ -62,6 +62,7 @@ def record_snapshots(sample: Sample) -> None:
     start(sample, {"replica.snapshotInterval": "2s", "namespaces.configDir": "namespaces"})
     play(sample, "snapshot")
     logs = [it.parent for it in node.folder.glob("data/**/sm")]
+    assert logs, f"{node.folder} has no folder of snapshots"
     written = {it: last_change(it, "current/log_*") for it in logs}
     await_true(
         "each log has a new snapshot",
@@ -84,9 +85,11 @@ def record_logs(sample: Sample) -> None:
         folder = node.folder / "data" / snapshots.relative_to(earlier)
         shutil.rmtree(folder)
         shutil.copytree(snapshots, folder)
-    # A killed node leaves its copy of the native library, which has 17 MB.
-    for library in [*node.folder.glob("data/**/librocksdbjni*")]:
-        library.unlink()
+    # A killed node leaves its copy of the native library, which has 17 MB. The log of RocksDB
+    # names this machine.
+    for name in ("librocksdbjni*", "LOG*"):
+        for file in [*node.folder.glob(f"data/**/overflow/**/{name}")]:
+            file.unlink()
     pack(node, "data")
 
 
