@@ -37,7 +37,7 @@ final class SameCallsIT {
       notify.webhook { url: "@url/", text: "hello" }
       http.get { url: "@url/?status=304" }
       http.post { url: "@url/?status=401" }
-      http.post { url: "@url/?status=503" }
+      http.post { url: "@url/?status=503" } with { retry: 0 }
       http.post { url: "@url/moved?status=301" }
       http.post { url: "@url/moved?status=302" }
       http.post { url: "@url/moved?status=302", ok: [302] }
