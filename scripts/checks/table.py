@@ -210,7 +210,8 @@ SHARDS = [
     # After a power failure, the same messages would wait for two stops of the whole cluster.
     replace(faults("all-disks-full", "FULL_DISK_RESTART", "root loop-disks"), exclusive=True),
     faults("two-of-five", "KILL_TWO", options="-Ddistric.fault.coordinators=5"),
-    java("upgrade", "faults", UPGRADE, f"{FULL} {WITH_RELEASE}", "linux previous-release"),
+    replace(java("upgrade", "faults", UPGRADE, f"{FULL} {WITH_RELEASE}", "linux previous-release"),
+            exclusive=True),
     java("proxy", "faults", PROXY, FULL, "nginx"),
     java("outgoing", "faults", OUTGOING, f"{FULL} {WITH_RELEASE}",
          "linux previous-release tinyproxy nginx"),
