@@ -8,8 +8,10 @@ from pathlib import Path
 
 from checks.releases import RELEASED
 from recordings.node import Node
+from samples.machine import RENAMED, refuse_traces
 from samples.parts import PARTS
 from samples.sample import SETTINGS, Sample, await_true
+from samples.snapshots import await_snapshots
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
@@ -17,7 +19,8 @@ CATALOGS = ("rules", "rules-of-namespaces")
 
 # The tests start their nodes without these settings.
 RECORDING = {
-    "catalog.dir": "rules",
+    # The catalog stores the absolute path of its folder. This one is the same on all machines.
+    "catalog.dir": "/proc/self/cwd/rules",
     "coordinate.dedupBytesMax": "4Ki",
     "facts.windowBytesMax": "200Ki",
     "facts.idBytesMax": "1Mi",
@@ -42,16 +45,19 @@ def main() -> None:
         for catalog in CATALOGS:
             shutil.copytree(HERE / catalog, work / catalog)
         with Node(arguments.jar.resolve(), work, RECORDING) as node:
+            node.program = [*RENAMED, *node.program]
             sample = Sample(node)
             record_snapshots(sample)
             record_logs(sample)
             record_target(sample)
-        folder.mkdir(parents=True, exist_ok=True)
+        result = work / "result"
         for catalog in CATALOGS:
-            shutil.copytree(work / catalog, folder / catalog, dirs_exist_ok=True)
+            shutil.copytree(work / catalog, result / catalog)
         for file in ("data.zip", "backup.bin", "target.zip", "backup.key"):
-            shutil.copyfile(work / file, folder / file)
-    (folder / "expected.json").write_text(json.dumps(sample.expected(), indent=1) + "\n")
+            shutil.copyfile(work / file, result / file)
+        (result / "expected.json").write_text(json.dumps(sample.expected(), indent=1) + "\n")
+        refuse_traces(result, [work.parent, ROOT, Path.home(), arguments.jar.resolve().parent])
+        shutil.copytree(result, folder, dirs_exist_ok=True)
     print(f"{folder}: {len(sample.checks)} checks and {len(sample.ledger)} future requests")
 
 
@@ -61,13 +67,7 @@ def record_snapshots(sample: Sample) -> None:
     (node.folder / "namespaces").mkdir()
     start(sample, {"replica.snapshotInterval": "2s", "namespaces.configDir": "namespaces"})
     play(sample, "snapshot")
-    logs = [it.parent for it in node.folder.glob("data/**/sm")]
-    assert logs, f"{node.folder} has no folder of snapshots"
-    written = {it: last_change(it, "current/log_*") for it in logs}
-    await_true(
-        "each log has a new snapshot",
-        lambda: all(last_change(it, "sm/snapshot.*.md5") >= written[it] for it in logs),
-    )
+    await_snapshots(sample)
     node.kill()
 
 
@@ -77,6 +77,7 @@ def record_logs(sample: Sample) -> None:
     earlier = shutil.copytree(node.folder / "data", node.folder / "earlier")
     start(sample, {})
     play(sample, "log")
+    sample.note_audit()
     run(node, "backup", "create", "backup.bin", "--url", f"http://{node.address}")
     node.kill()
     # A node writes extra snapshots if its entries take long to apply, and no setting prevents this.
@@ -86,7 +87,8 @@ def record_logs(sample: Sample) -> None:
         shutil.rmtree(folder)
         shutil.copytree(snapshots, folder)
     # A killed node leaves its copy of the native library, which has 17 MB. The log of RocksDB
-    # names this machine.
+    # and node.json have paths of this machine.
+    (node.folder / "data/node.json").unlink()
     for name in ("librocksdbjni*", "LOG*"):
         for file in [*node.folder.glob(f"data/**/overflow/**/{name}")]:
             file.unlink()
@@ -129,14 +131,6 @@ def run(node: Node, *words: str) -> None:
     done = node.run(words, node.folder)
     if done.returncode != 0:
         raise SystemExit(f"'distric {' '.join(words)}' has failed:\n{done.stderr}{done.stdout}")
-
-
-def last_change(log: Path, files: str) -> float:
-    """Returns 0 without files. A running node can delete a file at any time."""
-    try:
-        return max((it.stat().st_mtime for it in log.glob(files)), default=0)
-    except FileNotFoundError:
-        return last_change(log, files)
 
 
 def pack(node: Node, folder: str) -> None:

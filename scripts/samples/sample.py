@@ -41,6 +41,7 @@ class Sample:
         self.calls: Counter[tuple[int, str]] = Counter()
         self.used_keys: set[str] = set()
         self.catalog: Json = {}
+        self.audit_hash = ""
         self.checks: list[Json] = []
         self.ends: dict[str, Json] = {}
         self.ledger: list[Json] = []
@@ -110,12 +111,17 @@ class Sample:
             "catalog_version": catalog["catalog_version"],
         }
 
+    def note_audit(self) -> None:
+        newest = self.send("GET audit?newest_first=true&limit=1")["records"][0]
+        self.audit_hash = newest["audit_hash"]
+
     def expected(self) -> Json:
         return {
             "made_at": from_now(timedelta()),
             "settings": SETTINGS,
             "node_key": self.node.key,
             **self.catalog,
+            "audit_hash": self.audit_hash,
             "verify_says": "is complete",
             "folder": [{"exit_code": 0}],
             "answers": {"/ledger/refused": [402, {"error": "refused"}]},
