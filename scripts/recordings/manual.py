@@ -26,6 +26,8 @@ ANY_COMMAND = re.compile(
     r"(?m)^ *(?:\$ |\w+=\S+ |\./|bin/|sudo -u \S+ |docker exec \S+ |kubectl .* -- )*distric (.+)"
 )
 MESSAGES_MAX = 25
+# Each example replaces the catalog of the one before it, whose work can still run.
+REPLACE = ("--prune", "--accept-effects")
 
 
 def pages(manual: Path) -> list[Path]:
@@ -70,7 +72,7 @@ def record_folder(recording: Recording, example: Path) -> None:
             shutil.copy(file, catalog)
         for file in [*catalog.glob("*.distric"), *catalog.glob("*.yaml")]:
             file.write_text(recording.redirect(stories.runnable(file.read_text(), "".join(tests))))
-        recording.node.command(["apply", "-f", ".", "--prune"], catalog)
+        recording.node.command(["apply", "-f", ".", *REPLACE], catalog)
     for file in example.glob("messages.ndjson"):
         for message in file.read_text().splitlines()[:MESSAGES_MAX]:
             recording.send("POST /api/v1/messages", recording.redirect(message))
@@ -128,10 +130,11 @@ class Page:
             self.seen.add(source)
         if others:
             (self.folder / f"catalog.{kind}").write_text(catalog)
-            self.recording.node.command(["apply", "-f", f"catalog.{kind}", "--prune"], self.folder)
+            self.recording.node.command(["apply", "-f", f"catalog.{kind}", *REPLACE], self.folder)
         else:
             headers = {"content-type": TYPES[kind]}
-            answer = self.recording.send("POST /api/v1/catalog?prune=true", catalog, headers)
+            request = "POST /api/v1/catalog?prune=true&accept_effects=true"
+            answer = self.recording.send(request, catalog, headers)
             if answer.status != 200:
                 print(f"{self.name}: refused: {json.dumps(answer.value())[:400]}")
                 return

@@ -14,7 +14,7 @@ from typing import Any
 
 # The class Playback starts its node with the same values.
 SECRET = "whsec_c2VjcmV0LW9mLXRoZS1yZWNvcmRpbmdz"
-SETTINGS = {"node.id": "n1", "catalog.mvel": "true"}
+SETTINGS = {"node.id": "n1", "catalog.mvel": "true", "ingest.endpointRoles": "*"}
 
 HEADERS_OF_CLIENTS = ("accept", "content-type", "idempotency-key", "if-match", "if-none-match")
 

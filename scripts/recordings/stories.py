@@ -56,7 +56,11 @@ def runnable(source: str, tests: str) -> str:
         return f"{task[1]}core.echo {{ {', '.join(fields)} {'' if task[3] else '}'}"
 
     own_type = rf"(?!{BUILT_IN})(\w+(?:\.\w+)+)"
-    source = re.sub(rf'(\btask \w+(?: "[^"]*")?: +){own_type}( *\{{)?', echo, TEST.sub("", source))
+    own_task = rf'(\btask \w+(?: "[^"]*")?: +){own_type}( *\{{)?'
+    source, replaced = re.subn(own_task, echo, TEST.sub("", source))
+    if replaced:
+        # The results of core.echo can lack the fields that a workflow reads.
+        source = re.sub(r"(?m)^workflow ", "// intended: R250\nworkflow ", source)
     source = re.sub(rf'(\btask"?: "?){own_type}', r"\1core.echo", source)
     # A test cannot read an instance reliably between two timers that are seconds apart.
     return re.sub(r"\b(duration|every): (\d+)s\b", r"\1: \2ms", source)

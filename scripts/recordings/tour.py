@@ -40,3 +40,5 @@ def send(recording: Recording, values: dict[str, Any], entry: str) -> None:
         values["instance"] = instance if named else instance["workflow_instance_id"]
     if isinstance(answer.get("tasks"), list) and answer["tasks"]:
         values["task"] = answer["tasks"][0].get("task_instance_id")
+    if isinstance(answer.get("requests"), list) and answer["requests"]:
+        values["letter"] = answer["requests"][0]["id"]

@@ -61,7 +61,7 @@ record Place(String request, String pointer) {
       Pattern.compile(
           "/answer/(status|reason|tasks|output|error|completed_at|standing_effects|awaited_signals"
               + "|waiting_for|past_attempts|condition_faults|state|uncounted_effects"
-              + "|stranded_effects|nested_waits)");
+              + "|stranded_effects|nested_waits|end_reason)");
 
   Place below(Object name) {
     return new Place(request, pointer + "/" + name);
