@@ -298,6 +298,7 @@ public sealed interface Command {
    * @param afterRestart whether it repeats a signal to an instance that this one has restarted
    * @param step the name or id of the only wait that may take it, or null
    * @param drop whether it is dropped, and becomes no dead letter, if no step takes it
+   * @param firstArrival engine time at which it has reached an instance before a restart; 0: never
    */
   record SendSignal(
       UUID instance,
@@ -309,25 +310,12 @@ public sealed interface Command {
       List<String> roles,
       boolean afterRestart,
       @Nullable String step,
-      boolean drop)
+      boolean drop,
+      long firstArrival)
       implements Command {
 
     public SendSignal {
       roles = List.copyOf(roles);
-    }
-
-    /** Creates the command for a signal without {@code drop}. */
-    public SendSignal(
-        UUID instance,
-        String name,
-        byte[] payload,
-        String sender,
-        @Nullable String key,
-        @Nullable String businessKey,
-        List<String> roles,
-        boolean afterRestart,
-        @Nullable String step) {
-      this(instance, name, payload, sender, key, businessKey, roles, afterRestart, step, false);
     }
 
     /** Creates the command for a signal that is not repeated after a restart. */
@@ -339,7 +327,7 @@ public sealed interface Command {
         @Nullable String key,
         @Nullable String businessKey,
         List<String> roles) {
-      this(instance, name, payload, sender, key, businessKey, roles, false, null);
+      this(instance, name, payload, sender, key, businessKey, roles, false, null, false, 0);
     }
 
     /** Creates the command for a signal without an idempotency key. */
@@ -350,7 +338,17 @@ public sealed interface Command {
     /** Returns a copy that names its wait, see {@link EngineFeature#NAMED_WAITS}. */
     public SendSignal at(@Nullable String wait) {
       return new SendSignal(
-          instance, name, payload, sender, key, businessKey, roles, afterRestart, wait);
+          instance,
+          name,
+          payload,
+          sender,
+          key,
+          businessKey,
+          roles,
+          afterRestart,
+          wait,
+          drop,
+          firstArrival);
     }
   }
 

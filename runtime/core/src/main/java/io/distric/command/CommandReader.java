@@ -115,6 +115,7 @@ final class CommandReader {
     String key = fields.text(TaggedFields.Field.SIGNAL_KEY);
     String businessKey = fields.text(TaggedFields.Field.BUSINESS_KEY);
     boolean afterRestart = fields.text(TaggedFields.Field.AFTER_RESTART) != null;
+    String firstArrival = fields.text(TaggedFields.Field.FIRST_ARRIVAL);
     return new Command.SendSignal(
         instance,
         name,
@@ -125,7 +126,8 @@ final class CommandReader {
         SenderRoles.of(fields),
         afterRestart,
         fields.text(TaggedFields.Field.SIGNAL_STEP),
-        fields.text(TaggedFields.Field.SIGNAL_DROP) != null);
+        fields.text(TaggedFields.Field.SIGNAL_DROP) != null,
+        firstArrival == null ? 0 : Long.parseLong(firstArrival));
   }
 
   private static Command retry(UUID instance, @Nullable String from, TaggedFields fields) {

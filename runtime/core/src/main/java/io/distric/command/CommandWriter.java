@@ -111,12 +111,14 @@ final class CommandWriter {
       return logOf(report);
     }
     if (command instanceof Command.SendSignal signal) {
+      long arrival = signal.firstArrival();
       return TaggedFields.NONE
           .with(TaggedFields.Field.SIGNAL_KEY, signal.key())
           .with(TaggedFields.Field.SIGNAL_STEP, signal.step())
           .with(TaggedFields.Field.SIGNAL_DROP, signal.drop() ? "" : null)
           .with(TaggedFields.Field.ROLES, SenderRoles.toText(signal.roles()))
           .with(TaggedFields.Field.BUSINESS_KEY, signal.businessKey())
+          .with(TaggedFields.Field.FIRST_ARRIVAL, arrival == 0 ? null : Long.toString(arrival))
           .with(TaggedFields.Field.AFTER_RESTART, signal.afterRestart() ? "" : null);
     }
     if (command instanceof Command.CancelInstance cancel) {

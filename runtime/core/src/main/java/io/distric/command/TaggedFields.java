@@ -216,6 +216,8 @@ public final class TaggedFields {
     DELIVERED_AGAIN(800, true),
     /** Present if a signal may be dropped. */
     SIGNAL_DROP(822),
+    /** The engine time at which a repeated signal has first arrived. */
+    FIRST_ARRIVAL(823),
     /** The wait that a signal names. */
     SIGNAL_STEP(240, true),
     /** The partition key of the message that started an instance with a business key. */

@@ -1,8 +1,10 @@
 package io.distric.workflow;
 
 import io.distric.api.InstanceRecord;
+import io.distric.command.Starter;
 import io.distric.command.TaggedFields;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,6 +31,25 @@ public record RestartChain(InstanceQueries queries, InstanceRecord receiver, Lis
             queries.restartOf(ended), Optional::isPresent, it -> it.flatMap(queries::restartOf))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** Returns the instances that a restart has replaced, back to the first without a record. */
+  public static List<UUID> replacedBy(InstanceQueries queries, InstanceRecord restart)
+      throws IOException {
+    List<UUID> replaced = new ArrayList<>();
+    Optional<UUID> old = predecessor(restart);
+    while (old.isPresent()) {
+      replaced.add(old.get());
+      old = queries.find(old.get()).flatMap(RestartChain::predecessor);
+    }
+    return replaced;
+  }
+
+  private static Optional<UUID> predecessor(InstanceRecord instance) {
+    boolean isRestart =
+        instance.parent() == null
+            && Starter.RETRIES.equals(instance.fields().text(TaggedFields.Field.CLIENT));
+    return isRestart ? Starter.endedIn(instance.messageId()) : Optional.empty();
   }
 
   /**

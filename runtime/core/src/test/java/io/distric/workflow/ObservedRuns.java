@@ -204,8 +204,7 @@ final class ObservedRuns {
     String sender = "user" + rig.log.size();
     String step = wait.answer().isApproval() ? wait.id() : null;
     Applied applied =
-        rig.apply(
-            new Command.SendSignal(receiver, name, body, sender, null, null, roles, false, step));
+        rig.apply(new Command.SendSignal(receiver, name, body, sender, null, null, roles).at(step));
     note(applied);
     return !(applied.outcomes().getFirst() instanceof Outcome.Rejection);
   }

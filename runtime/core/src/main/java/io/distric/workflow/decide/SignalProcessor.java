@@ -2,9 +2,7 @@ package io.distric.workflow.decide;
 
 import io.distric.command.Command.SendSignal;
 import io.distric.command.EngineFeature;
-import io.distric.command.Starter;
 import io.distric.workflow.decide.draft.Decision;
-import io.distric.workflow.decide.draft.EntryContext;
 import io.distric.workflow.decide.effects.WithheldSignals;
 import io.distric.workflow.decide.signals.SignalAdmission;
 import io.distric.workflow.decide.signals.SignalDelivery;
@@ -23,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,8 +59,7 @@ final class SignalProcessor {
     Signal signal =
         new Signal(command.name(), command.payload(), command.sender(), roles, signalId);
     if (decision.has(EngineFeature.DEAD_REQUESTS)) {
-      signal =
-          signal.from(SignalOrigin.direct(firstArrival(command, receiver, ids), command.drop()));
+      signal = signal.from(SignalOrigin.direct(firstArrival(decision, command), command.drop()));
     }
     Outcome.Rejection refusal =
         command.afterRestart() && decision.has(EngineFeature.SIGNAL_ADVICE)
@@ -90,26 +86,18 @@ final class SignalProcessor {
       if (command.afterRestart()) {
         strays.repeated(receiver, signal);
       }
-      ids.forEach(id -> decision.change(state.dedup, record(decision.context(), command, id)));
+      ids.forEach(id -> decision.change(state.dedup, record(decision, command, id)));
       if (ids.size() > 1) {
         SignalDelivery.link(state, decision, receiver, signal);
       }
     }
   }
 
-  /** A signal that is repeated after a restart is known by its business key, or by the old id. */
-  private long firstArrival(SendSignal command, InstanceState receiver, List<String> ids) {
-    String key = command.key();
-    if (!command.afterRestart() || key == null) {
-      return state.now;
-    }
-    Stream<String> ofOldInstance =
-        Starter.endedIn(receiver.header.messageId).stream()
-            .map(old -> SentSignal.Key.of(command.sender(), old, key).id());
-    return Stream.concat(ids.stream(), ofOldInstance)
-        .flatMap(id -> Stream.ofNullable(state.dedup.find(SentSignal.client(command.sender()), id)))
-        .mapToLong(DedupRecord::time)
-        .reduce(state.now, Math::min);
+  /** The time in the command can come from another partition, whose clock can be ahead. */
+  private static long firstArrival(Decision decision, SendSignal command) {
+    return command.firstArrival() != 0 && decision.has(EngineFeature.TIMELY_SIGNALS)
+        ? Math.min(command.firstArrival(), decision.now())
+        : decision.now();
   }
 
   /** Returns whether a signal that is repeated after a restart is known only from before it. */
@@ -150,12 +138,10 @@ final class SignalProcessor {
     }
   }
 
-  private static DedupRecord record(EntryContext context, SendSignal command, String id) {
-    return new DedupRecord(
-        SentSignal.client(command.sender()),
-        id,
-        SentSignal.hash(command.name(), command.payload(), command.step()),
-        context.now(),
-        new Outcome.Accepted(0, List.of(), List.of(command.instance()), context.index(), 0, false));
+  private static DedupRecord record(Decision decision, SendSignal command, String id) {
+    long hash = SentSignal.hash(command.name(), command.payload(), command.step());
+    return new SentSignal(command.instance(), hash, firstArrival(decision, command))
+        .toRecord(
+            new SentSignal.Key(command.sender(), id), decision.now(), decision.context().index());
   }
 }

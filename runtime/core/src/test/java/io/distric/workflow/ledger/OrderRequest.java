@@ -71,7 +71,8 @@ record OrderRequest(
           ROLES,
           restart != null,
           null,
-          drop);
+          drop,
+          0);
     }
     RuleSignal signal =
         switch (way) {

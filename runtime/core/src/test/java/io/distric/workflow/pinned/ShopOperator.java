@@ -126,7 +126,9 @@ final class ShopOperator {
               signal.businessKey(),
               signal.roles(),
               true,
-              null);
+              null,
+              false,
+              0);
       default -> command;
     };
   }

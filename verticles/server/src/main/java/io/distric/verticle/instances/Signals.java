@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends signals to workflow instances. Thread-safe. */
@@ -212,7 +213,26 @@ public final class Signals {
             signal.roles(),
             afterRestart,
             signal.step(),
-            signal.drop()));
+            signal.drop(),
+            firstArrival(instance, receiver, signal)));
+  }
+
+  /** Returns when a signal has first arrived, or 0. The partition of a restart may not know it. */
+  private long firstArrival(InstanceRecord instance, Receiver receiver, Signal signal)
+      throws IOException {
+    String key = signal.key();
+    if (key == null) {
+      return 0;
+    }
+    Stream<SentSignal.Key> ofReplaced =
+        RestartChain.replacedBy(queries, instance).stream()
+            .map(old -> SentSignal.Key.of(signal.sender(), old, key));
+    return Stream.concat(Stream.of(receiver.identity().apply(key)), ofReplaced)
+        .flatMap(it -> queries.sentSignal(it).stream())
+        .filter(it -> it.had(signal.name(), signal.payload(), signal.step()))
+        .mapToLong(SentSignal::firstArrival)
+        .min()
+        .orElse(0);
   }
 
   /** Returns a warning if the instance that has got a signal was restarted without it. */

@@ -87,7 +87,7 @@ public final class RememberedIds {
   /** Returns the signal that was sent with a key, if it is still known. Blocks. */
   public Optional<SentSignal> sentSignal(SentSignal.Key key) {
     return Optional.ofNullable(window.find(SentSignal.client(key.sender()), key.id()))
-        .map(known -> new SentSignal(known.receipt().instances().getFirst(), known.bodyHash()));
+        .map(SentSignal::of);
   }
 
   /** Returns the restart of an instance, if it is still known. Blocks. */

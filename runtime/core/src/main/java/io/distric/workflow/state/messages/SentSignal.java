@@ -1,7 +1,9 @@
 package io.distric.workflow.state.messages;
 
 import io.distric.message.JsonHash;
+import io.distric.workflow.outcome.Outcome;
 import io.distric.workflow.plan.Mix;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -9,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * A signal with an idempotency key that an instance has received.
  *
  * @param hash hash of its name, payload and step
+ * @param firstArrival engine time at which it has reached this instance, or one before a restart
  */
-public record SentSignal(UUID instance, long hash) {
+public record SentSignal(UUID instance, long hash, long firstArrival) {
 
   /**
    * Identifies a signal. A key counts for one client and one receiver.
@@ -29,6 +32,27 @@ public record SentSignal(UUID instance, long hash) {
     public static Key of(String sender, String workflow, String businessKey, String key) {
       return new Key(sender, workflow + "\n" + businessKey + "\n" + key);
     }
+  }
+
+  /** Reads the result of {@link #toRecord}. */
+  static SentSignal of(DedupRecord stored) {
+    Outcome.Accepted receipt = stored.receipt();
+    return new SentSignal(
+        receipt.instances().getFirst(),
+        stored.bodyHash(),
+        stored.time() - receipt.catalogVersion());
+  }
+
+  /**
+   * Returns the record for the dedup window. Its time begins its lifetime, and so cannot be the
+   * first arrival. A signal has no catalog version, so that field holds the difference of the two.
+   *
+   * @param index the index of the log entry
+   */
+  public DedupRecord toRecord(Key key, long now, long index) {
+    Outcome.Accepted receipt =
+        new Outcome.Accepted(now - firstArrival, List.of(), List.of(instance), index, 0, false);
+    return new DedupRecord(client(key.sender()), key.id(), hash, now, receipt);
   }
 
   /** Returns whether this signal had a name, a payload and a step. */

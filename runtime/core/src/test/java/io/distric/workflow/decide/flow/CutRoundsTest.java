@@ -206,15 +206,7 @@ final class CutRoundsTest {
 
   private Command signal(String name) {
     return new Command.SendSignal(
-        world.instance(),
-        name,
-        TestWorld.json("{'n':30}"),
-        "ann",
-        name,
-        null,
-        List.of(),
-        false,
-        null);
+        world.instance(), name, TestWorld.json("{'n':30}"), "ann", name, null, List.of());
   }
 
   /** Returns the sum, the fate of the payment, and the uncounted effects. */

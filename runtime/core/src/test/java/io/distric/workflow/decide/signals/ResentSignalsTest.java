@@ -19,9 +19,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests repeated signals whose instances were restarted, and repeated kept signals. */
@@ -70,8 +70,8 @@ final class ResentSignalsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"message", "business key", "id"})
-  void shouldJudgeARepeatedSignalByItsFirstArrival(String route) {
+  @ValueSource(booleans = {false, true})
+  void shouldJudgeARepeatedSignalByItsFirstArrival(boolean direct) {
     // given
     String workflow =
         """
@@ -86,21 +86,22 @@ final class ResentSignalsTest {
         """
             .formatted(Instant.ofEpochMilli(EngineRig.START + HOUR));
     rig = new SignalRig(TestWorld.upgraded(workflow));
-    UUID first = start();
+    UUID instance = start();
     Command payment = payment(0);
-    String businessKey = route.equals("id") ? null : "L";
-    rig.world.run(route.equals("message") ? payment : direct(first, businessKey, false));
+    rig.world.run(direct ? direct(instance, false) : payment);
     rig.world.advance(HOUR / 2);
     rig.world.advance(HOUR);
 
     // when
-    UUID second = restart(first);
-    rig.world.run(route.equals("message") ? payment : direct(second, businessKey, true));
-    rig.world.advance(HOUR);
-    rig.world.advance(0);
+    for (int i = 0; i < 3; i++) {
+      instance = restart(instance);
+      rig.world.run(direct ? direct(instance, true, sent().firstArrival()) : payment);
+      rig.world.advance(HOUR);
+      rig.world.advance(0);
+    }
 
     // then
-    assertEquals(List.of("book", "book"), rig.world.requests);
+    assertEquals(List.of("book", "book", "book", "book"), rig.world.requests);
   }
 
   @Test
@@ -207,8 +208,22 @@ final class ResentSignalsTest {
 
     // then
     assertEquals(2, rig.world.requests.size());
-    SentSignal.Key key = SentSignal.Key.of("ann", "main", "L", "k");
-    assertEquals(second, rig.world.rig.restored().ids().sentSignal(key).orElseThrow().instance());
+    assertEquals(second, sent().instance());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"12, 10, 100", "13, 10, 10", "13, 101, 100"})
+  void shouldStoreAnEarlierFirstArrivalFromLevel13(int level, long given, long stored) {
+    // given
+    rig = new SignalRig(new TestWorld(ACCOUNT, level));
+    UUID second = restart(start());
+    rig.world.advance(100);
+
+    // when
+    rig.world.run(direct(second, true, EngineRig.START + given));
+
+    // then
+    assertEquals(EngineRig.START + stored, sent().firstArrival());
   }
 
   @Test
@@ -302,20 +317,28 @@ final class ResentSignalsTest {
   }
 
   private static Command direct(UUID instance, boolean afterRestart) {
-    return direct(instance, "L", afterRestart);
+    return direct(instance, afterRestart, 0);
   }
 
-  private static Command direct(UUID instance, @Nullable String businessKey, boolean afterRestart) {
+  private static Command direct(UUID instance, boolean afterRestart, long firstArrival) {
     return new Command.SendSignal(
         instance,
         "paid",
         TestWorld.json("{'n':2}"),
         "ann",
         "k",
-        businessKey,
+        "L",
         List.of("finance"),
         afterRestart,
-        null);
+        null,
+        false,
+        firstArrival);
+  }
+
+  /** Reads the direct signal from a snapshot. */
+  private SentSignal sent() {
+    SentSignal.Key key = SentSignal.Key.of("ann", "main", "L", "k");
+    return rig.world.rig.restored().ids().sentSignal(key).orElseThrow();
   }
 
   private UUID receiver(Command message) {
