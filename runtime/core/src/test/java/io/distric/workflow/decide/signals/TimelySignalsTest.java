@@ -3,7 +3,10 @@ package io.distric.workflow.decide.signals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.distric.command.Command;
+import io.distric.command.Entry;
+import io.distric.command.MoveOptions;
 import io.distric.command.Pause;
+import io.distric.command.Requester;
 import io.distric.command.Retry;
 import io.distric.workflow.EngineRig;
 import io.distric.workflow.SignalRig;
@@ -25,6 +28,7 @@ final class TimelySignalsTest {
       "wait free: signal(\"s\") with { until: \"%s\" }"
           .formatted(Instant.ofEpochMilli(EngineRig.START + UNTIL_MILLIS));
   private static final String WHILE = WAIT + " while { wait inner: 1h }";
+  private static final String CHARGE = "task charge: t.charge with { read_only: true } ";
   private static final String LOOP = "foreach each: x in [1] { WAIT }";
 
   @ParameterizedTest
@@ -181,7 +185,7 @@ final class TimelySignalsTest {
     send(world);
     world.advance(60_000);
     assertEquals("failed timeout", world.status());
-    assertEquals(Outcome.Done.DONE, world.move(workflows));
+    move(world, workflows);
 
     // when
     world.retry(null);
@@ -219,6 +223,149 @@ final class TimelySignalsTest {
     // then
     assertEquals("completed", world.status());
     assertEquals(List.of("charge", "book"), world.effects.stream().distinct().toList());
+  }
+
+  @Test
+  void shouldNotGiveALateSignalToARetriedWaitWhoseUntilWasStillAhead() {
+    // given: the wait has failed by its timeout, and begins again just before its until
+    TestWorld world = TestWorld.upgraded(workflows(WAIT.replace("until:", "timeout: 1s, until:")));
+    world.start("{}");
+    world.advance(UNTIL_MILLIS - 1);
+    assertEquals("failed timeout", world.status());
+    world.retry(null);
+    world.rig.now += 2;
+
+    // when
+    send(world);
+    world.advance(0);
+
+    // then
+    assertEquals("failed timeout", world.status());
+  }
+
+  @Test
+  void shouldGiveAllAttemptsToATaskThatReplacesARetriedWait() {
+    // given
+    TestWorld world = retriedBeforeItsWait("WAIT");
+
+    // when
+    String task = "task free: t.free with { timeout: 1s, retry: { attempts: 2 } }";
+    move(world, workflows(CHARGE + task));
+
+    // then: the first attempt times out
+    world.unanswered = "free";
+    world.advance(0);
+    world.advance(60_000);
+    world.unanswered = "";
+    world.advance(60_000);
+    assertEquals("completed", world.status());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "WAIT, completed",
+    "wait free: signal(\"s\") with { timeout: 1s }, failed timeout",
+    "wait free: signal(\"s\") with { until: input.due }, failed timeout",
+    "wait before: signal(\"t\") with { timeout: 1s } WAIT, failed timeout"
+  })
+  void shouldGiveALateSignalToAMovedWaitOnlyIfItHasMissedItsUntil(String failing, String status) {
+    // given
+    TestWorld world = retriedBeforeItsWait(failing);
+    send(world);
+
+    // when
+    move(world, workflows(CHARGE + WAIT));
+
+    // then
+    world.unanswered = "";
+    world.advance(0);
+    world.advance(0);
+    assertEquals(status, world.status());
+  }
+
+  @Test
+  void shouldNotGiveALateSignalToAWaitInOnFailureAfterARetry() {
+    // given
+    TestWorld world =
+        TestWorld.upgraded(
+            "workflow main { steps { %s } on failure { %s task refund: t.refund } }"
+                .formatted(CHARGE, WAIT));
+    world.failing.put("charge", "http_400");
+    world.start("{}");
+    world.advance(UNTIL_MILLIS + 1);
+    world.unanswered = "charge";
+    world.retry(null);
+    send(world);
+
+    // when
+    world.unanswered = "";
+    world.advance(0);
+    world.advance(0);
+
+    // then
+    assertEquals("failed http_400", world.status());
+    assertEquals(List.of("charge", "charge"), world.requests);
+  }
+
+  @Test
+  void shouldNotGiveALateSignalToAWaitThatHasTheResetOfATask() {
+    // given: a new task continues the attempts of its position, and then becomes a wait
+    String book = " task book: t.book with { read_only: true } ";
+    TestWorld world = retriedBeforeItsWait(book + "wait end: signal(\"t\") with { timeout: 1s }");
+    move(world, workflows(CHARGE + "task free: t.free" + book));
+    move(world, workflows(CHARGE + WAIT + book));
+
+    // when
+    send(world);
+
+    // then
+    world.unanswered = "";
+    world.advance(0);
+    world.advance(0);
+    assertEquals("failed timeout", world.status());
+  }
+
+  @Test
+  void shouldNotMarkARetriedWaitAtLevel12() {
+    // given
+    TestWorld world = retried(new TestWorld(workflows(CHARGE + WAIT), 12));
+    world.run(new Command.RaiseLevel(13));
+    send(world);
+
+    // when
+    move(world, workflows(CHARGE + WAIT));
+
+    // then
+    world.unanswered = "";
+    world.advance(0);
+    world.advance(0);
+    assertEquals("failed timeout", world.status());
+  }
+
+  /** Returns an instance whose wait has failed, and whose retry still runs the task before it. */
+  private static TestWorld retriedBeforeItsWait(String wait) {
+    return retried(TestWorld.upgraded(workflows(CHARGE + wait)));
+  }
+
+  private static TestWorld retried(TestWorld world) {
+    world.start("{}");
+    world.advance(UNTIL_MILLIS + 1);
+    world.unanswered = "charge";
+    world.retry("charge");
+    return world;
+  }
+
+  /** Only with a version from an upgraded catalog, the instance still compares with until. */
+  private static void move(TestWorld world, String workflows) {
+    List<Entry.Definition> next = world.nextVersion(workflows);
+    Command move =
+        new Command.MoveInstance(
+            world.instance(),
+            next.getFirst().version(),
+            next,
+            Requester.UNKNOWN,
+            MoveOptions.NONE.marked(true));
+    assertEquals(List.of(Outcome.Done.DONE), world.run(move).outcomes());
   }
 
   private static String workflows(String steps) {
