@@ -407,6 +407,9 @@ final class PeerClient implements ClientStream.Listener<PeerRequest, PeerRespons
         new CommandResult.Refused(ProblemCode.OUTCOME_UNKNOWN.unknown(BROKEN, RETRY_SECONDS));
     commandRequests.values().forEach(request -> request.reply(lost, Delivery.LOCAL));
     commandRequests.clear();
+    IOException unanswered = new IOException("the connection to the coordinator broke");
+    List.copyOf(questions.values()).forEach(answer -> answer.completeExceptionally(unanswered));
+    questions.clear();
     reading.cancel(false);
     sentWorkers = null;
     pieces = Pieces.ofClient();
