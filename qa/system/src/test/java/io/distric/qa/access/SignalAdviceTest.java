@@ -255,6 +255,9 @@ final class SignalAdviceTest {
     String signal = "instance signal " + first + " paid --idempotency-key g10 -d {\"amount\":10}";
     assertTrue(api.run(0, api.admin, signal).err().contains("check_effects"));
     String second = new JsonObject(started.out()).getString("workflow_instance_id");
+    assertTrue(
+        api.run(0, api.admin, signal.replace(first, second)).err().contains("check_effects"));
+    assertTrue(new Payer("id", "g", second).pay(10).contains("check_effects"));
     api.run(0, api.admin, "instance cancel " + second);
     api.run(0, api.admin, restart.formatted(second) + "--resend-signals");
     assertEquals("used done 10", payer.pay(10));

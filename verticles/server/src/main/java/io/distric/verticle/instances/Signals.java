@@ -18,15 +18,14 @@ import io.distric.workflow.InstanceQueries;
 import io.distric.workflow.RestartChain;
 import io.distric.workflow.state.messages.SentSignal;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends signals to workflow instances. Thread-safe. */
@@ -112,15 +111,15 @@ public final class Signals {
   }
 
   private Changed<InstanceRecord> sendOnce(Receiver receiver, Signal signal) throws IOException {
-    if (earlier(receiver, signal).isEmpty()) {
-      UUID id = receiver.instance().get();
-      String position = submit(id, receiver, signal, false);
-      // If the leader knew the key, the first request may have reached another instance.
-      if (earlier(receiver, signal).orElse(id).equals(id)) {
-        return new Changed<>(instances.local(id), position);
-      }
-    }
     try {
+      if (earlier(receiver, signal).isEmpty()) {
+        UUID id = receiver.instance().get();
+        String position = submit(id, receiver, signal, false);
+        // If the leader knew the key, the first request may have reached another instance.
+        if (earlier(receiver, signal).orElse(id).equals(id)) {
+          return new Changed<>(instances.local(id), position);
+        }
+      }
       return repeat(receiver, signal);
     } catch (RefusedException refused) {
       return withheld(receiver, signal, refused);
@@ -181,25 +180,31 @@ public final class Signals {
     UUID got = earlier(receiver, signal).orElseGet(receiver.instance());
     Optional<InstanceRecord> known = queries.find(got);
     UUID outermost = known.isEmpty() ? got : RestartChain.outermost(queries, known.get());
-    String key = Objects.requireNonNull(signal.key());
     for (UUID restart : RestartChain.restartsOf(queries, outermost).reversed()) {
-      if (queries
-          .sentSignal(SentSignal.Key.of(signal.sender(), restart, key))
-          .filter(it -> it.had(signal.name(), signal.payload(), signal.step()))
-          .isPresent()) {
+      if (sentTo(restart, signal).isPresent()) {
         return restart;
       }
     }
     return got;
   }
 
-  /** Returns the position after the signal. */
-  private String submit(UUID id, Receiver receiver, Signal signal, boolean afterRestart)
+  /**
+   * Returns the position after the signal.
+   *
+   * @param followsRestart whether the signal has named an instance that this one has replaced
+   */
+  private String submit(UUID id, Receiver receiver, Signal signal, boolean followsRestart)
       throws IOException {
     InstanceRecord instance = instances.local(id);
     OptionalInt partition = queries.partition(id);
     if (instance.completedAt() != 0 || partition.isEmpty()) {
       throw Instances.refused(instance, "takes no signals, because it has ended");
+    }
+    // The partition of a restart may not know the earlier deliveries.
+    List<SentSignal> earlier = new ArrayList<>(toReplaced(instance, signal));
+    boolean afterRestart = followsRestart || !earlier.isEmpty();
+    if (followsRestart) {
+      sent(receiver.identity(), signal).ifPresent(earlier::add);
     }
     return gateway.submit(
         partition.getAsInt(),
@@ -214,25 +219,25 @@ public final class Signals {
             afterRestart,
             signal.step(),
             signal.drop(),
-            firstArrival(instance, receiver, signal)));
+            earlier.stream().mapToLong(SentSignal::firstArrival).min().orElse(0)));
   }
 
-  /** Returns when a signal has first arrived, or 0. The partition of a restart may not know it. */
-  private long firstArrival(InstanceRecord instance, Receiver receiver, Signal signal)
-      throws IOException {
-    String key = signal.key();
-    if (key == null) {
-      return 0;
-    }
-    Stream<SentSignal.Key> ofReplaced =
-        RestartChain.replacedBy(queries, instance).stream()
-            .map(old -> SentSignal.Key.of(signal.sender(), old, key));
-    return Stream.concat(Stream.of(receiver.identity().apply(key)), ofReplaced)
-        .flatMap(it -> queries.sentSignal(it).stream())
-        .filter(it -> it.had(signal.name(), signal.payload(), signal.step()))
-        .mapToLong(SentSignal::firstArrival)
-        .min()
-        .orElse(0);
+  /** Returns the deliveries of a signal to the instances that one has replaced. */
+  private List<SentSignal> toReplaced(InstanceRecord instance, Signal signal) throws IOException {
+    List<UUID> replaced =
+        signal.key() == null ? List.of() : RestartChain.replacedBy(queries, instance);
+    return replaced.stream().flatMap(old -> sentTo(old, signal).stream()).toList();
+  }
+
+  private Optional<SentSignal> sentTo(UUID instance, Signal signal) {
+    return sent(key -> SentSignal.Key.of(signal.sender(), instance, key), signal);
+  }
+
+  private Optional<SentSignal> sent(Function<String, SentSignal.Key> identity, Signal signal) {
+    return Optional.ofNullable(signal.key())
+        .map(identity)
+        .flatMap(queries::sentSignal)
+        .filter(it -> it.had(signal.name(), signal.payload(), signal.step()));
   }
 
   /** Returns a warning if the instance that has got a signal was restarted without it. */
