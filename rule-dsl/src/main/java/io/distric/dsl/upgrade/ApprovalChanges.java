@@ -41,7 +41,9 @@ final class ApprovalChanges {
 
   private static void addOf(String name, Step.Answer answer, BiConsumer<String, String> add) {
     if (!answer.separate() && !answer.admitsStarter()) {
-      add.accept(name + " refuses the sender who started the instance", "separate: false");
+      add.accept(
+          name + " refuses the sender who started the instance",
+          "with { separate: false } at this wait");
     }
     if (answer.approval().isEmpty()) {
       add.accept(

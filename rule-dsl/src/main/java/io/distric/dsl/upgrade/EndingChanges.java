@@ -28,9 +28,12 @@ record EndingChanges(Model model, Workflow workflow, List<BehaviourChange> chang
   private void find() {
     LastingEffects points = new LastingEffects(new Flow(workflow), model);
     add(
-        it -> it instanceof Step.Wait && points.describe(it.id()).isPresent(),
-        "a failed task or a time-out behind the signal of %s undoes no earlier step, and gives a"
-            + " dead letter",
+        it ->
+            it instanceof Step.Wait
+                && points.describe(it.id()).isPresent()
+                && (points.canFailAfterSignal(it.id()) || isChild()),
+        "once the signal of %s has arrived, the failure of another step undoes no earlier step, and"
+            + " gives a dead letter",
         "on refusal { fail … } at a task whose refusal must undo them, or on failure { compensate"
             + " }");
     add(
@@ -45,6 +48,13 @@ record EndingChanges(Model model, Workflow workflow, List<BehaviourChange> chang
                 && task.options().find(Options.REFUSALS).isEmpty(),
         "status 404, 405 or 415 of %s fails the workflow, and does not run 'on refusal'",
         "with { refusals: [404] } if the receiver says no in this way");
+  }
+
+  /** The steps of a parent can fail after the last step of its child. */
+  private boolean isChild() {
+    return model.workflows().stream()
+        .flatMap(it -> it.allSteps().stream())
+        .anyMatch(it -> it instanceof Step.Child child && child.workflow().equals(workflow.id()));
   }
 
   private boolean canBeHalfDone(Step step) {

@@ -124,7 +124,8 @@ final class WorkflowDefaults {
       if (new OutputValues(workflow).canLackValue(field)) {
         add(
             "the output fails if its field '%s' has no value".formatted(field.key()),
-            "%s: (%s) ?? null".formatted(field.key(), ExpressionPrinter.print(field.value())));
+            "to allow null, write %s: (%s) ?? null"
+                .formatted(field.key(), ExpressionPrinter.print(field.value())));
       }
     }
   }

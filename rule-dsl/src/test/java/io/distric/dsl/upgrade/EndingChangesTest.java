@@ -17,8 +17,14 @@ final class EndingChangesTest {
       delimiter = '|',
       textBlock =
           """
-          PAY wait a: %s wait b: 1h task t: x.y | signal("a") | approval("a") | signal of 'a' undoes
-          PAY wait a: signal("a") wait b: signal("b") %s | '' | } on failure { compensate | of 'a', 'b' undoes
+          PAY wait a: %s wait b: 1h task t: x.y | signal("a") | approval("a") | signal of 'a' has arrived
+          PAY wait a: signal("a") wait b: signal("b") task t: x.y %s | '' | } on failure { compensate | of 'a', 'b' has
+          PAY wait a: signal("a") with { timeout: 1h } %s | task t: x.y | '' | of 'a' has
+          PAY wait a: signal("a") %s | wait b: signal("b") | finish f: {} | of 'a' has
+          PAY wait a: signal("a") with { timeout: 1h } on timeout { task t: x.y fail f: "late" } %s | task z: x.y | '' | of 'a' has
+          PAY %s { task t: x.y wait a: signal("a") } | parallel | if true | of 'a' has
+          PAY %s { wait a: signal("a") } | foreach l: i in [1, 2] | if true | of 'a' has
+          PAY wait a: signal("a") } } workflow parent { steps { %s task t: x.y | workflow c: w | '' | of 'a' has
           PAY %s | with { optional: true } | '' | optional 'p'
           workflow c: child %s | with { optional: true } | '' | optional 'c'
           foreach l: i in [1] with { optional: true } { task t: x.y %s } | '' | undo {} | optional 'l'

@@ -20,7 +20,8 @@ final class WorkflowDefaultsTest {
           task a: core.echo { n: input.n } %s | '' | defaults { strict_values: true } | defaults { strict_values: false }
           task a: x.y with { strict_effects: true %s } | '' | , retry: 0 | defaults { auto_retry: false }
           task a: x.y with { retry: 0 %s } | '' | , strict_effects: false | defaults { strict_effects: false }
-          steps { task a: x.y } output { n: a.result.n %s } | '' | ?? null | n: (a.result.n) ?? null
+          steps { task a: x.y } output { n: a.result.n %s } | '' | ?? null | to allow null, write n: (a.result.n) ?? null
+          steps { task a: x.y } output { n: (a.result.n + a.result.m) %s } | '' | ?? null | to allow null, write n: (a.result.n + a.result.m) ?? null
           defaults { locality: require(host: "a") } steps { workflow c: child %s } | '' | with { detached: true } | move locality from defaults to the tasks, or give 'child' its own
           key input.id with { %s } defaults { strict_values: false } wait a: signal("ok") with { roles: ["x"] } | on_running: "wait" | once: 1d | give the key once, compare an id in where, or send the answer to the instance
           """)

@@ -8,6 +8,8 @@ import io.distric.api.Status;
 import io.distric.api.TaskDemand;
 import io.distric.command.Command;
 import io.distric.command.TaskLimit;
+import io.distric.command.TaskOwners;
+import io.distric.dsl.task.TaskDescriptions;
 import io.distric.storage.HistoryStore;
 import io.distric.storage.HistoryStore.Page;
 import io.distric.workflow.InstanceLists;
@@ -166,6 +168,14 @@ public final class PartitionQueries implements InstanceQueries {
       OpenSearch.addTrouble(machine, unserved, true, LAST, Integer.MAX_VALUE, found);
     }
     return found.headSet(before, false).descendingSet().stream().limit(limit).toList();
+  }
+
+  @Override
+  public boolean runsOnCoordinators(String type) {
+    return TaskDescriptions.runsOnCoordinators(type)
+        && machines.stream()
+            .allMatch(
+                it -> TaskOwners.allowsBuiltIn(type, it.gauges().level(), it.engine().values()));
   }
 
   @Override

@@ -87,6 +87,11 @@ public interface InstanceQueries {
     return List.of();
   }
 
+  /** Returns whether coordinators run the tasks of a type, which no worker has replaced. */
+  default boolean runsOnCoordinators(String type) {
+    return false;
+  }
+
   /** Returns the steps that keep an instance from ending, also those of its nested instances. */
   default List<OpenStep> openSteps(UUID instance) {
     return List.of();

@@ -8,6 +8,7 @@ import io.distric.qa.fixtures.ClusterLoad;
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
 import io.distric.qa.fixtures.ProcessedOnce;
+import io.distric.qa.fixtures.ScriptedWorker;
 import io.distric.workflow.PartitionEngine;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -16,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +71,40 @@ final class ClusterUpgradeTest {
       assertEquals(200, finished.statusCode(), finished::body);
       assertEquals(NEW, level(cluster).getInteger("used"));
       assertEquals("completed", cluster.node(2).result("{}").getString("status"));
+    }
+  }
+
+  @Test
+  void shouldNotFinishWithoutAWorkerThatOnlyOtherCoordinatorsHave() throws Exception {
+    // given
+    try (LocalCluster cluster = new LocalCluster(dir, CATALOG);
+        ScriptedWorker worker = new ScriptedWorker("apart", "test.apart", 1)) {
+      cluster.engineLevels[2] = OLD;
+      cluster.start(0, 1, 2);
+      cluster.awaitMembers(0, 3);
+      cluster.stop(2);
+      cluster.engineLevels[2] = NEW;
+      cluster.start(2);
+      LocalCluster.await("n2 is upgraded", () -> level(cluster).equals(expected("", "")));
+      LocalNode node = cluster.node(0);
+
+      // when
+      worker.connect(List.of(cluster.node(1)));
+      LocalCluster.await(
+          "n0 misses it",
+          () ->
+              node.json("/api/v1/cluster/status")
+                  .getJsonObject("missing_workers", new JsonObject())
+                  .encode()
+                  .contains("\"n0\":[\"apart"));
+
+      // then
+      HttpResponse<String> refused = finish(cluster);
+      assertTrue(refused.body().contains("worker/apart"), refused::body);
+
+      // when, then
+      worker.connect(List.of(node, cluster.node(2)));
+      LocalCluster.await("the finish", () -> finish(cluster).statusCode() == 200);
     }
   }
 

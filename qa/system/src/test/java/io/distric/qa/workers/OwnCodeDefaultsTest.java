@@ -158,6 +158,29 @@ final class OwnCodeDefaultsTest {
   }
 
   @Test
+  void shouldNameTheWorkersThatStillLackTheSetting() throws Exception {
+    // given
+    String catalog = "workflows: [{id: script, tasks: [{id: run, task: host.run}]}]";
+    String folder = commands("true");
+    String key = "execute.commandsDir";
+    LocalNode.start(12, dir, catalog, "ports.grpc", "0").close();
+    try (LocalNode node = LocalNode.start(dir, catalog, "ports.grpc", "0")) {
+      String address = "127.0.0.1:" + ScriptedWorker.port(node);
+
+      // when
+      try (var _ = LocalWorker.start("web3", address, key, folder);
+          var _ = LocalWorker.start("web2", address, key, folder);
+          var _ =
+              LocalWorker.start(
+                  "web1", address, key, folder, "execute.isolatedCommands", "requested")) {
+        // then
+        LocalCluster.await("web1", () -> node.get("/api/v1/cluster/nodes").body().contains("web1"));
+        LocalCluster.await("the names", () -> dryRun(node).contains("requested' on web2, web3\n"));
+      }
+    }
+  }
+
+  @Test
   void shouldLoadAJarThatNeedsFilesUntilTheUpgradeIsFinished() throws Exception {
     // given
     Path key = Files.writeString(dir.resolve("key"), "planted");

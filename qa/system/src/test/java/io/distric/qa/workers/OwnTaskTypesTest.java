@@ -1,6 +1,7 @@
 package io.distric.qa.workers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.distric.qa.fixtures.LocalCluster;
 import io.distric.qa.fixtures.LocalNode;
@@ -49,10 +50,27 @@ final class OwnTaskTypesTest {
       // then
       assertEquals("failed", node.result("{\"t\":\"put\"}").getString("status"));
       assertWaits(node, waiting);
+      assertEquals("no_worker", node.instance(waiting).getJsonObject("reason").getString("kind"));
     }
     try (LocalNode node =
         LocalNode.start(dir, CATALOG, "coordinate.builtInTasks", "message.send")) {
       LocalCluster.await("the task", () -> status(node, waiting).equals("completed"));
+    }
+  }
+
+  @Test
+  void shouldMissNoWorkerForATaskThatCoordinatorsRun() throws Exception {
+    // given
+    try (LocalNode node = LocalNode.start(dir, CATALOG)) {
+      var _ = node.result("{\"t\":\"send\"}");
+      for (int i = 0; i < 50; i++) {
+        // when
+        String instance = node.instance(start(node, "send")).encode();
+
+        // then
+        assertFalse(instance.contains("worker that can run"), instance);
+        assertFalse(instance.contains("no_worker"), instance);
+      }
     }
   }
 

@@ -28,10 +28,12 @@ public record UpgradeEntry(String kind, String id, String code, String message, 
 
   /** Lists the first names in one line. */
   public static String names(List<UpgradeEntry> entries) {
-    List<String> names = entries.stream().map(UpgradeEntry::name).distinct().toList();
-    String more =
-        names.size() > NAMED_MAX ? " and %d more".formatted(names.size() - NAMED_MAX) : "";
-    return String.join(", ", names.stream().limit(NAMED_MAX).toList()) + more;
+    return first(entries.stream().map(UpgradeEntry::name).distinct().toList(), NAMED_MAX);
+  }
+
+  static String first(List<String> names, int max) {
+    String more = names.size() > max ? " and %d more".formatted(names.size() - max) : "";
+    return String.join(", ", names.stream().limit(max).toList()) + more;
   }
 
   /** Returns the name by which an operator accepts it, such as {@code rule/large}. */

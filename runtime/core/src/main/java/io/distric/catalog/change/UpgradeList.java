@@ -43,6 +43,8 @@ public record UpgradeList(
 
   private static final String ADD_RULE = "add a rule; a disabled one is enough";
 
+  private static final int WORKERS_NAMED_MAX = 5;
+
   /**
    * Returns the entries that a correction leaves, sorted by name. May take seconds.
    *
@@ -86,10 +88,16 @@ public record UpgradeList(
             new UpgradeEntry("task", type, "", UNSEEN, "start its workers, and look again"));
       }
       types
-          .trustingSetting(type)
-          .map("if it needs more, write '%s' on its workers"::formatted)
-          .ifPresent(remedy -> entries.add(new UpgradeEntry("task", type, "", ISOLATED, remedy)));
+          .trustingSettings(type)
+          .forEach((setting, workers) -> entries.add(isolated(type, setting, workers)));
     }
+  }
+
+  private static UpgradeEntry isolated(String type, String setting, List<String> workers) {
+    String remedy =
+        "if it needs more, write '%s' on %s"
+            .formatted(setting, UpgradeEntry.first(workers, WORKERS_NAMED_MAX));
+    return new UpgradeEntry("task", type, "", ISOLATED, remedy);
   }
 
   /** Adds the items that count, receive or send messages, for a catalog without a rule. */

@@ -3,7 +3,7 @@ package io.distric.catalog.tasks;
 import io.distric.dsl.task.TaskDescription;
 import io.distric.task.api.TaskPlugin;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +24,12 @@ public interface TaskTypes {
     return false;
   }
 
-  /** Returns the line that trusts a type which the upgrade will isolate; else nothing. */
-  default Optional<String> trustingSetting(String type) {
-    return Optional.empty();
+  /**
+   * Returns the sorted nodes that will isolate a type after the upgrade, by the line that trusts
+   * it.
+   */
+  default Map<String, List<String>> trustingSettings(String type) {
+    return Map.of();
   }
 
   /** Returns the sessions of the connected workers, on which the other answers depend. */

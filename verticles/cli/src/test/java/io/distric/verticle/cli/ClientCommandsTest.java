@@ -269,7 +269,7 @@ final class ClientCommandsTest {
     assertEquals(0, run("cluster status"), console.err());
     assertTrue(console.out().contains("Older release: n1, n2. Not reachable: none."));
     assertEquals(0, run("cluster finish-upgrade"), console.err());
-    assertTrue(console.out().contains("run 'distric cluster finish-upgrade'"), console.out());
+    assertTrue(console.out().contains("'distric cluster finish-upgrade --dry-run'"), console.out());
     node.answers("POST /api/v1/cluster/finish-upgrade", level.formatted("").replace('3', '4'));
     assertEquals(0, run("cluster finish-upgrade"), console.err());
     assertTrue(console.out().contains("is finished: the engine level is 4."), console.out());

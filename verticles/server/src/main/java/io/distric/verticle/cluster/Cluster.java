@@ -325,8 +325,12 @@ public final class Cluster {
   }
 
   private ClusterStatus.Coordinator report(String node, @Nullable NodeResources resources) {
-    List<String> missing = link.workers().missing(node, System.nanoTime() - CONNECT_NANOS);
-    return new ClusterStatus.Coordinator(node, resources, missing);
+    return new ClusterStatus.Coordinator(node, resources, missingWorkers(node));
+  }
+
+  /** Returns the sorted workers that other coordinators have, but one has not. */
+  public List<String> missingWorkers(String node) {
+    return link.workers().missing(node, System.nanoTime() - CONNECT_NANOS);
   }
 
   /** Returns the names of the other coordinators that answer. */

@@ -249,7 +249,8 @@ public final class Diagnosis {
     if (used != 0 && !used.equals(level.getInteger("newest", 0))) {
       addHint(
           "an upgrade is not finished, so that new features have no effect",
-          "run 'distric cluster finish-upgrade' when all coordinators run the new release");
+          "when all coordinators run the new release, run 'distric cluster finish-upgrade' with"
+              + " --dry-run, and then without it");
     }
   }
 

@@ -29,7 +29,8 @@ final class WorkerSupply implements Reasons.Workers {
 
   @Override
   public boolean lack(TaskDemand demand) {
-    return workers.lack(demand, status().pausedWorkers().keySet(), now);
+    return !queries.runsOnCoordinators(demand.type())
+        && workers.lack(demand, status().pausedWorkers().keySet(), now);
   }
 
   @Override
@@ -40,6 +41,11 @@ final class WorkerSupply implements Reasons.Workers {
     if (status().held()) {
       return Optional.of("the command 'distric cluster release' in this namespace, which is held")
           .filter(reason -> task.status() == Status.PENDING || task.status() == Status.RUNNING);
+    }
+    if (task.status() == Status.PENDING
+        && task.waitingFor() == null
+        && queries.runsOnCoordinators(task.type())) {
+      return Optional.of("a coordinator to run '%s'".formatted(task.type()));
     }
     return leader(instance)
         .flatMap(known -> workers.waitingForConnection(task, known, now))

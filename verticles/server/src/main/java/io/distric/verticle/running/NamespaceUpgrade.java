@@ -1,5 +1,6 @@
 package io.distric.verticle.running;
 
+import io.distric.access.VisibleText;
 import io.distric.api.ClusterStatus;
 import io.distric.api.Problem;
 import io.distric.catalog.CatalogQueries;
@@ -135,7 +136,9 @@ public final class NamespaceUpgrade implements Upgrade {
     try {
       long began = System.nanoTime();
       search(stored);
-      Duration pause = PAUSE.plusNanos(PAUSE_FACTOR * (System.nanoTime() - began));
+      // The first search is slow in a new process, and comes before the workers have connected.
+      long took = hasDecided ? System.nanoTime() - began : 0;
+      Duration pause = PAUSE.plusNanos(PAUSE_FACTOR * took);
       if (isRaised && isUpgraded() && retention.isPending()) {
         retention.begin();
       } else if (isRaised && !hadEntries && stored.hasOnlyUpgradedVersions()) {
@@ -178,8 +181,21 @@ public final class NamespaceUpgrade implements Upgrade {
             UpgradeSettings.of(namespace.config),
             retention.entries(),
             new UpgradedDeadLetters(namespace).entries(),
-            lockedOut.entries())
+            lockedOut.entries(),
+            uncheckedWorkers())
         .flatMap(List::stream)
+        .toList();
+  }
+
+  /** A worker that has not connected to this node yet would otherwise lose its entries. */
+  private List<UpgradeEntry> uncheckedWorkers() {
+    String node = namespace.identity.nodeId();
+    String change =
+        "it is not connected to coordinator '%s', so nothing has checked its key and its tasks"
+            .formatted(node);
+    String remedy = "wait until it has connected to all coordinators, and look again";
+    return namespace.cluster.missingWorkers(node).stream()
+        .map(it -> new UpgradeEntry("worker", VisibleText.of(it), "", change, remedy))
         .toList();
   }
 

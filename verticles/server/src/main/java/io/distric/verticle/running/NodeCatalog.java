@@ -24,7 +24,8 @@ record NodeCatalog(Place place, Jobs jobs, EventLoops loops) {
     TaskRegistry tasks = place.tasks();
     EventBus bus = loops.vertx().eventBus();
     Duration lease = place.config().coordinate().leaseDuration();
-    OfferedTypes types = new OfferedTypes(tasks, lease, followTypes(tasks, lease));
+    String node = place.folder().identity().nodeId();
+    OfferedTypes types = new OfferedTypes(node, tasks, lease, followTypes(tasks, lease));
     bus.<WorkerHello>localConsumer(Addresses.WORKERS, hello -> types.onHeartbeat(hello.body()));
     CatalogService catalog =
         new CatalogService(

@@ -1,5 +1,6 @@
 package io.distric.verticle.running;
 
+import io.distric.access.VisibleText;
 import io.distric.api.WorkerFeature;
 import io.distric.catalog.tasks.KnownType;
 import io.distric.catalog.tasks.TaskTypes;
@@ -8,13 +9,13 @@ import io.distric.protocol.WorkerHello;
 import io.distric.task.api.TaskPlugin;
 import io.distric.task.run.TaskRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The task types of this node's plugins and of the connected workers. Thread-safe. */
@@ -22,6 +23,7 @@ final class OfferedTypes implements TaskTypes {
 
   private record Heartbeat(WorkerHello hello, long nanos) {}
 
+  private final String node;
   private final TaskRegistry plugins;
   private final long leaseNanos;
   private final KnownTypes known;
@@ -32,7 +34,8 @@ final class OfferedTypes implements TaskTypes {
    *
    * @param lease how long a worker counts as connected after its last heartbeat
    */
-  OfferedTypes(TaskRegistry plugins, Duration lease, KnownTypes known) {
+  OfferedTypes(String node, TaskRegistry plugins, Duration lease, KnownTypes known) {
+    this.node = node;
     this.plugins = plugins;
     this.known = known;
     this.leaseNanos = lease.toNanos();
@@ -75,18 +78,29 @@ final class OfferedTypes implements TaskTypes {
   }
 
   @Override
-  public Optional<String> trustingSetting(String type) {
+  public Map<String, List<String>> trustingSettings(String type) {
     removeSilent();
-    return Stream.concat(
-            Stream.of(plugins.features(type)),
-            workers.values().stream().map(heartbeat -> heartbeat.hello.features(type)))
-        .filter(OfferedTypes::willBeIsolated)
-        .map(
-            features ->
-                features.contains(WorkerFeature.COMMAND)
-                    ? "execute.isolatedCommands: requested"
-                    : "execute.isolatedJars: false")
-        .findFirst();
+    Map<String, List<WorkerFeature>> byNode = new TreeMap<>();
+    workers.forEach((name, heartbeat) -> byNode.put(name, heartbeat.hello.features(type)));
+    if (willBeIsolated(plugins.features(type))) {
+      byNode.put(node, plugins.features(type));
+    }
+    Map<String, List<String>> bySetting = new TreeMap<>();
+    byNode.forEach(
+        (name, features) -> {
+          if (willBeIsolated(features)) {
+            bySetting
+                .computeIfAbsent(setting(features), _ -> new ArrayList<>())
+                .add(VisibleText.of(name));
+          }
+        });
+    return bySetting;
+  }
+
+  private static String setting(List<WorkerFeature> features) {
+    return features.contains(WorkerFeature.COMMAND)
+        ? "execute.isolatedCommands: requested"
+        : "execute.isolatedJars: false";
   }
 
   /** A worker of 2.2.0 reports no isolation, and isolates its commands when it is upgraded. */

@@ -4,6 +4,7 @@ import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Step;
 import io.distric.dsl.ast.Workflow;
 import io.distric.dsl.hint.FixHint;
+import io.distric.dsl.order.Unnamed;
 import io.distric.dsl.task.TaskDescriptions;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +78,32 @@ public final class LastingEffects {
     return names(keptBy(point))
         .map(kept -> "a later failure or cancellation does not undo " + kept)
         .map(it -> point.source instanceof Step.Task ? it + "; " + remedy(id, flow.isOrdered) : it);
+  }
+
+  /**
+   * Returns whether a step can fail or time out once a wait has taken its signal. The failure of an
+   * output does not count.
+   */
+  public boolean canFailAfterSignal(String id) {
+    FlowStep wait = flow.order.named(id);
+    if (wait == null || !main.contains(wait)) {
+      return false;
+    }
+    return wait.owner != null
+        || main.stream().anyMatch(it -> canFail(it) && runsAfterSignal(it, wait));
+  }
+
+  private static boolean canFail(FlowStep step) {
+    return !step.endsWorkflow() && (!step.isUnnamed() || Unnamed.IF.marks(step.source));
+  }
+
+  private boolean runsAfterSignal(FlowStep step, FlowStep wait) {
+    return !step.equals(wait)
+        && !wait.follows(step)
+        && !step.contains(wait)
+        && canBothRun(flow, step, wait)
+        && flow.subjects.of(wait).getFirst().outcomes.stream()
+            .anyMatch(it -> it.kind() == Outcome.Kind.SIGNAL && flow.running(step).allows(it));
   }
 
   private static Optional<String> names(List<FlowStep> steps) {

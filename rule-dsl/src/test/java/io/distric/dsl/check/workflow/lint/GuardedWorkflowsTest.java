@@ -76,7 +76,8 @@ final class GuardedWorkflowsTest {
 
     // then
     assertEquals(3, remedies.size(), remedies::toString);
-    assertTrue(remedies.containsAll(List.of("separate: false", "allow { start: [\"client\"] }")));
+    assertTrue(remedies.contains("with { separate: false } at this wait"), remedies::toString);
+    assertTrue(remedies.contains("allow { start: [\"client\"] }"), remedies::toString);
     assertEquals(
         List.of("the approval 'ok' refuses each payload"),
         BehaviourChanges.in(chosen).stream().map(BehaviourChange::change).toList());
