@@ -50,7 +50,8 @@ final class EditCompiler {
     List<Rule> resolved = facts.resolved(enabled);
     List<PlannedRule> compiled = RuleCompiler.compile(resolved, basis.environment(), slots);
     WindowPlan windows = WindowCompiler.compile(basis.environment(), facts, slots);
-    RuleDemands demands = basis.demands().after(replaced, resolved, basis.environment(), slots);
+    RuleDemands demands =
+        basis.demands().after(replaced, resolved, basis.environment(), facts, slots);
     Admission admission = demands.admission(basis.environment(), facts, slots);
     CodeBasis next = basis.withSlots(slots).withUses(facts, demands);
     // Windows, and rules with a schema, need the schema of each message.

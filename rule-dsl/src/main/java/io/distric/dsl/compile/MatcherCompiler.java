@@ -97,7 +97,7 @@ public final class MatcherCompiler {
             || enabled.stream().anyMatch(rule -> rule.on().isPresent())
             || model.schemas().stream().anyMatch(schema -> schema.subject().isPresent());
     SchemaSelector schemas = RuleCompiler.schemas(environment, slots, needed);
-    RuleDemands demands = RuleDemands.NONE.after(Set.of(), resolved, environment, slots);
+    RuleDemands demands = RuleDemands.NONE.after(Set.of(), resolved, environment, facts, slots);
     Admission admission = demands.admission(environment, facts, slots);
     CodeBasis basis = new CodeBasis(environment, slots, slots.size(), facts, demands);
     return CompiledMatcher.of(

@@ -17,6 +17,7 @@ import io.distric.dsl.input.SetField;
 import io.distric.dsl.input.ValidityTests;
 import io.distric.dsl.match.message.SlotTable;
 import io.distric.dsl.match.rule.Admission;
+import io.distric.dsl.match.rule.Prechecks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,10 +33,15 @@ import java.util.stream.Collectors;
  *
  * @param numbers the fields that rules use as numbers. Edits only add fields
  * @param special the rules that set a field, test validity, or have actions to check, by their ids
+ * @param needing the rules that give values to decisions, models or options, by their ids
  */
-record RuleDemands(Set<NumberField> numbers, Map<String, Demand> special) {
+record RuleDemands(
+    Set<NumberField> numbers, Map<String, Demand> special, Map<String, Needs> needing) {
 
-  static final RuleDemands NONE = new RuleDemands(Set.of(), Map.of());
+  static final RuleDemands NONE = new RuleDemands(Set.of(), Map.of(), Map.of());
+
+  /** A rule, and the values that can refuse its messages. */
+  record Needs(Rule rule, List<NeededValue> values) {}
 
   /**
    * What one rule demands, so that an edit need not read the other rules again.
@@ -71,13 +77,20 @@ record RuleDemands(Set<NumberField> numbers, Map<String, Demand> special) {
    * @param rules new and changed rules, in the form that is compiled
    */
   RuleDemands after(
-      Set<String> replaced, List<Rule> rules, Environment environment, SlotTable slots) {
+      Set<String> replaced,
+      List<Rule> rules,
+      Environment environment,
+      FactUses uses,
+      SlotTable slots) {
     if (!environment.isUpgraded()) {
       return NONE;
     }
+    boolean hasWindows = !uses.windows().isEmpty();
     Set<NumberField> fields = new HashSet<>(numbers);
     Map<String, Demand> kept = new HashMap<>(special);
     replaced.forEach(kept::remove);
+    Map<String, Needs> needs = new HashMap<>(needing);
+    replaced.forEach(needs::remove);
     Function<Rule, Set<NumberField>> search = search(environment, slots);
     for (Rule rule : rules) {
       if (!rule.shadow()) {
@@ -86,9 +99,13 @@ record RuleDemands(Set<NumberField> numbers, Map<String, Demand> special) {
         if (!demand.sets.isEmpty() || demand.testsValidity || demand.checksActions) {
           kept.put(rule.id(), demand);
         }
+        List<NeededValue> values = hasWindows ? NeededValue.of(rule, environment) : List.of();
+        if (!values.isEmpty()) {
+          needs.put(rule.id(), new Needs(rule, values));
+        }
       }
     }
-    return new RuleDemands(fields, kept);
+    return new RuleDemands(fields, kept, needs);
   }
 
   private static Function<Rule, Set<NumberField>> search(Environment environment, SlotTable slots) {
@@ -112,6 +129,14 @@ record RuleDemands(Set<NumberField> numbers, Map<String, Demand> special) {
     return keys;
   }
 
+  private Prechecks prechecks(Environment environment, List<SetField> set, SlotTable slots) {
+    Map<NeededValue, List<Rule>> users = new HashMap<>();
+    for (Needs needs : needing.values()) {
+      needs.values.forEach(it -> users.computeIfAbsent(it, _ -> new ArrayList<>()).add(needs.rule));
+    }
+    return new PrecheckCompiler(environment, slots, SetField.firstSteps(set)).compile(users);
+  }
+
   /** Returns the checks of a matcher, and assigns slots to their fields. */
   Admission admission(Environment environment, FactUses uses, SlotTable slots) {
     if (!environment.isUpgraded()) {
@@ -132,6 +157,7 @@ record RuleDemands(Set<NumberField> numbers, Map<String, Demand> special) {
             .map(Schema::name)
             .filter(name -> all.stream().noneMatch(it -> it.testsValidityOf(name)))
             .collect(Collectors.toSet());
+    List<SetField> set = all.stream().flatMap(it -> it.sets.stream()).toList();
     return new Admission(
         new RuleJudge(
             environment.shared(),
@@ -142,8 +168,7 @@ record RuleDemands(Set<NumberField> numbers, Map<String, Demand> special) {
             search),
         environment.schemas(),
         enforced,
-        new Admission.Fields(
-            List.copyOf(fields), keys, all.stream().flatMap(it -> it.sets.stream()).toList()),
+        new Admission.Fields(List.copyOf(fields), keys, set, prechecks(environment, set, slots)),
         all.stream().anyMatch(Demand::checksActions),
         slots);
   }

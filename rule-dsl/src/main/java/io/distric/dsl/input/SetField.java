@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A field that a rule sets. Unless it is declared, a sender can only supply it if the first rule
@@ -44,6 +45,11 @@ public record SetField(List<Expr.Segment> path, Optional<String> on, int priorit
       }
     }
     return all;
+  }
+
+  /** Returns the first steps of the paths of some fields. */
+  public static Set<Expr.Segment> firstSteps(List<SetField> fields) {
+    return Set.copyOf(fields.stream().map(it -> it.path.getFirst()).toList());
   }
 
   /** Whether a schema declares the field. */

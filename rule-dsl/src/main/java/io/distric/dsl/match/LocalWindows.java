@@ -111,7 +111,7 @@ public final class LocalWindows {
 
   /**
    * Notes that the rules have refused the last message. As on a node, it then counts in no window
-   * if it {@linkplain WindowPlan#isSuspect has a value of a wrong type}.
+   * if it {@linkplain WindowPlan#isSuspect has a wrong or missing value}.
    */
   public void refuse() {
     if (deferred) {

@@ -59,8 +59,8 @@ public interface WindowPlan {
   }
 
   /**
-   * Whether a message has a value of a wrong type, for which a rule can refuse it. The rules should
-   * then be tried before windows count it. Call this method after {@link #request}.
+   * Whether a message has a wrong or missing value, for which a rule can refuse it. The rules
+   * should then be tried before windows count it. Call this method after {@link #request}.
    */
   default boolean isSuspect(MessageView message) {
     return false;

@@ -223,10 +223,16 @@ public final class FactsMachine implements LogMachine {
   }
 
   /** Does the same as {@link #preview} for event loops. Empty if it may have to read the disk. */
-  public synchronized Optional<WindowValues> previewInMemory(WindowedMessage message) {
+  public Optional<WindowValues> previewInMemory(WindowedMessage message) {
+    return previewInMemory(List.of(), message);
+  }
+
+  /** Does the same for a message that follows others on their way to the log. */
+  public synchronized Optional<WindowValues> previewInMemory(
+      List<WindowedMessage> earlier, WindowedMessage message) {
     return state.windows.mayNeedStore(message, state.moment())
         ? Optional.empty()
-        : Optional.of(preview(message));
+        : Optional.of(state.windows.previewAfter(earlier, message, state.moment()));
   }
 
   /** Returns the time for which a window has all messages; empty if the log has not recorded it. */

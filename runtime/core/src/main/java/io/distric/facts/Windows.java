@@ -246,6 +246,25 @@ final class Windows {
     return read(message, ids.findAlsoGenerated(message), moment);
   }
 
+  /** Returns the values that a message would get after others, which may be counted already. */
+  WindowValues previewAfter(List<WindowedMessage> earlier, WindowedMessage message, Moment moment) {
+    if (earlier.isEmpty() || ids.findAlsoGenerated(message) != null) {
+      return preview(message, moment);
+    }
+    Windows trial = new Windows();
+    trial.state = state.copyFor(message.accesses());
+    for (WindowedMessage other : earlier) {
+      // An id that may be on disk counts as new, because event loops must not read it.
+      boolean isCounted = !ids.mayNeedStore(other) && ids.find(other) != null;
+      if (!isCounted
+          && other.origin() != WindowedMessage.Origin.ACCEPTED
+          && trial.ids.find(other) == null) {
+        var _ = trial.count(other, moment.bounds(other.receivedAt()), List.of(), true);
+      }
+    }
+    return trial.preview(message, moment);
+  }
+
   /** Returns false only if {@link #preview} finds nothing on disk. Never blocks. */
   boolean mayNeedStore(WindowedMessage message, Moment moment) {
     TimeBounds bounds = moment.bounds(message.receivedAt());

@@ -26,6 +26,7 @@ final class WindowsOnDiskNodeTest {
       schema Payment match type == "payment" subject card { type: string, card: string, note: string }
       window per_card { on Payment  key card  over 1h  previous last: note }
       rule decide { on Payment  reply { seen: per_card.count } }
+      rule tip { when per_card[card].count > 1 and tip > 5  reply { tipped: true } }
       """;
   private static final int WINDOW_BYTES = 20 << 10;
 
@@ -58,6 +59,23 @@ final class WindowsOnDiskNodeTest {
       assertEquals(1, pay(node, "m4", "stolen", ""));
       assertEquals(2, pay(node, "m5", "a0", ""));
       assertFalse(node.get("/api/v1/cluster/findings").body().contains("facts."));
+    }
+  }
+
+  @Test
+  void shouldNotCountARefusedMessageWhoseKeyIsOnDisk() throws Exception {
+    try (LocalNode node = start(13)) {
+      // given
+      pay(node, "m1", "cold", "");
+      flood(node, "a");
+
+      // when
+      String wrong = new JsonObject(payment("m2", "cold", "")).put("tip", "9").encode();
+      int status = node.send(wrong).statusCode();
+
+      // then
+      assertEquals(422, status);
+      assertEquals(2, pay(node, "m3", "cold", ""));
     }
   }
 

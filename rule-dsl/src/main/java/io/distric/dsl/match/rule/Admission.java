@@ -35,7 +35,7 @@ public final class Admission {
           null,
           List.of(),
           Set.of(),
-          new Fields(List.of(), List.of(), List.of()),
+          new Fields(List.of(), List.of(), List.of(), Prechecks.NONE),
           false,
           new SlotTable());
 
@@ -51,6 +51,7 @@ public final class Admission {
   private final Place[][] numbers;
 
   private final Key[] keys;
+  private final Prechecks prechecks;
 
   /** The first steps of the fields that rules set. */
   private final Set<Expr.Segment> changed;
@@ -60,8 +61,10 @@ public final class Admission {
    *
    * @param keys the keys by which rules read windows
    * @param set the fields that rules set
+   * @param prechecks tests the fields that decisions, models and options read
    */
-  public record Fields(List<NumberField> numbers, List<KeyPart> keys, List<SetField> set) {
+  public record Fields(
+      List<NumberField> numbers, List<KeyPart> keys, List<SetField> set, Prechecks prechecks) {
 
     public Fields {
       numbers = List.copyOf(numbers);
@@ -154,7 +157,8 @@ public final class Admission {
     this.reserved = reserved(fields.set(), schemas, slots);
     this.numbers = numbers(fields.numbers(), slots);
     this.keys = keys(fields.keys(), slots);
-    this.changed = Set.copyOf(fields.set().stream().map(it -> it.path().getFirst()).toList());
+    this.changed = SetField.firstSteps(fields.set());
+    this.prechecks = fields.prechecks();
   }
 
   private static Key[] keys(List<KeyPart> parts, SlotTable slots) {
@@ -220,6 +224,10 @@ public final class Admission {
 
   boolean checksActions() {
     return checksActions;
+  }
+
+  Prechecks prechecks() {
+    return prechecks;
   }
 
   /** Notes the fields with a wrong type, and refuses a message that a window cannot count. */

@@ -3,6 +3,7 @@ package io.distric.dsl.match.rule;
 import io.distric.dsl.ast.Cell;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Schema;
 import io.distric.dsl.expand.ColumnScale;
 import io.distric.dsl.expand.DecisionCall;
 import io.distric.dsl.input.ColumnTypes;
@@ -18,8 +19,11 @@ import io.distric.dsl.value.Value;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +38,7 @@ public final class CompiledDecision {
   private final Decision decision;
   private final DecisionCall call;
   private final RuleIndex index;
+  private final List<Map.Entry<Integer, Need>> needs;
 
   @SuppressWarnings("ThreadLocalUsage") // its size depends on the table
   private final ThreadLocal<Memory> memory;
@@ -56,12 +61,46 @@ public final class CompiledDecision {
   public CompiledDecision(Decision decision) {
     this.decision = decision;
     this.call = new DecisionCall(decision);
+    this.needs = needs(decision, call);
     // The index never needs the test, because expressions are compared after it.
     this.index =
         RuleIndex.of(
             decision.rows().stream().map(row -> condition(decision, row)).toList(), (_, _) -> true);
     this.memory =
         ThreadLocal.withInitial(() -> new Memory(index, FIRST_SLOT + decision.when().size()));
+  }
+
+  /** Leaves out the cells that calculate, because a table can have hundreds of them. */
+  private static List<Map.Entry<Integer, Need>> needs(Decision decision, DecisionCall call) {
+    Set<Map.Entry<Integer, Need>> all = new LinkedHashSet<>();
+    call.compared().forEach((at, column) -> all.add(need(at, comparable(column))));
+    for (Decision.Row row : decision.rows()) {
+      row.computed()
+          .forEach(
+              it -> all.add(need(call.position(it.value()), decision.then().get(it.column()))));
+    }
+    all.removeIf(it -> !(call.arguments().get(it.getKey()) instanceof Expr.Path));
+    for (int at = 0; at < decision.when().size(); at++) {
+      all.add(need(at, decision.when().get(at)));
+    }
+    return List.copyOf(all);
+  }
+
+  private static Map.Entry<Integer, Need> need(int argument, Decision.Column column) {
+    return Map.entry(argument, new Need.Column(column));
+  }
+
+  /** A whole number can be compared with a fraction, and an enum with each text. */
+  private static Decision.Column comparable(Decision.Column column) {
+    if (column.isNumber()) {
+      return column.as(Schema.Type.Scalar.DECIMAL, List.of());
+    }
+    return column.isText() ? column.as(Schema.Type.Scalar.STRING, List.of()) : column;
+  }
+
+  /** The needs for the values of {@link DecisionCall#arguments}, with the positions of these. */
+  public List<Map.Entry<Integer, Need>> needs() {
+    return needs;
   }
 
   /** Does the same as {@link #decide(Value[])}, and notes a value that does not fit its column. */

@@ -279,8 +279,13 @@ public final class CompiledMatcher implements Matcher {
     admission.inspect(view);
   }
 
+  /** See {@link WindowPlan#isSuspect}. */
+  boolean isSuspect(SlotView view) {
+    return !view.isRefused() && (admission.prechecks().fail(view.slots()) || mayRefuse(view));
+  }
+
   /** Whether a rule that can apply to an admitted message reads a value of a wrong type. */
-  boolean mayRefuse(SlotView view) {
+  private boolean mayRefuse(SlotView view) {
     return view.isSuspect() && admission.mayRefuse(view, view.suspectReaders(this::readers));
   }
 

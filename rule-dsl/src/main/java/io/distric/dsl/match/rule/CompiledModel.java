@@ -25,6 +25,11 @@ public final class CompiledModel {
     prediction = new Prediction(model);
   }
 
+  /** Returns the values that an input can have. */
+  public Need need(int input) {
+    return new Need.Input(prediction.takesText(input));
+  }
+
   /** Does the same as {@link #predict(Value[])}, and notes an input of a wrong type. */
   public Value predict(Value[] inputs, MessageSlots message) {
     for (int i = 0; i < inputs.length; i++) {

@@ -142,7 +142,7 @@ public record CompiledWindows(List<Source> sources, RuleCode code, Set<String> l
   @Override
   public boolean isSuspect(MessageView message) {
     SlotView view = (SlotView) message;
-    return !sources.isEmpty() && ((CompiledMatcher) view.owner()).mayRefuse(view);
+    return !sources.isEmpty() && ((CompiledMatcher) view.owner()).isSuspect(view);
   }
 
   private static boolean applies(Source source, MessageSlots slots) {

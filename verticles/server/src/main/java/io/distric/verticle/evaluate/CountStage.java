@@ -4,7 +4,9 @@ import io.distric.api.Problem;
 import io.distric.catalog.ActiveCatalog;
 import io.distric.codec.LinkBudget;
 import io.distric.dsl.value.ValueTooLargeException;
+import io.distric.dsl.window.WindowAccess;
 import io.distric.facts.FactsLog;
+import io.distric.facts.WindowedMessage;
 import io.distric.protocol.InboundMessage;
 import io.distric.protocol.Refusals;
 import io.micrometer.core.instrument.Counter;
@@ -42,6 +44,9 @@ final class CountStage {
 
   /** Check the time after this many messages. */
   private static final int CLOCK_EVERY = 16;
+
+  /** A trial of the rules counts at most this many waiting messages, while it locks the log. */
+  private static final int EARLIER_MAX = 100;
 
   private final Parts parts;
   private final Log log;
@@ -166,7 +171,7 @@ final class CountStage {
       return refuseIfLate(job, NO_ROOM);
     }
     if (inputs == null || !inputs.uses(catalog)) {
-      inputs = new WindowInputs(catalog, parts, secret, inputs);
+      inputs = new WindowInputs(catalog, parts, secret, this::earlier, inputs);
     }
     inputs.checkLimits();
     List<InboundMessage> messages = job.batch.open().messages();
@@ -185,6 +190,31 @@ final class CountStage {
       }
     }
     return job.position == messages.size() ? Progress.DONE : Progress.OUT_OF_TIME;
+  }
+
+  /** Returns the last messages that share a key with the next one, and wait for their values. */
+  private List<WindowedMessage> earlier(WindowedMessage next) {
+    List<WindowedMessage> found = new ArrayList<>();
+    for (Job job : queue.subList(0, prepared + 1).reversed()) {
+      for (int i = job.position - 1; i >= 0 && found.size() < EARLIER_MAX; i--) {
+        MessageFacts other = job.facts.of(i);
+        if (other != null && !other.isComplete() && sharesKey(other.windowed, next)) {
+          found.add(other.windowed);
+        }
+      }
+    }
+    return found.reversed();
+  }
+
+  private static boolean sharesKey(WindowedMessage one, WindowedMessage other) {
+    for (WindowAccess access : one.accesses()) {
+      for (WindowAccess own : other.accesses()) {
+        if (access.hasKeyOf(own)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private boolean isFull() {

@@ -8,7 +8,10 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,6 +74,26 @@ final class IdLoader {
         .executeBlocking(() -> missing.stream().filter(it -> !load(it)).toList(), false)
         .onComplete(result -> context.runOnContext(_ -> endLoad(result)));
     return State.LOADING;
+  }
+
+  /**
+   * Makes the stage wait for another read from disk. Not while it {@link #isLoading}.
+   *
+   * @param onRead gets the result, or nothing after a failure
+   */
+  <T> void read(Callable<T> read, Consumer<Optional<T>> onRead) {
+    state = State.LOADING;
+    context
+        .executeBlocking(read, false)
+        .onFailure(cause -> LOG.warn("The windows of a message are unreadable", cause))
+        .onComplete(
+            result ->
+                context.runOnContext(
+                    _ -> {
+                      onRead.accept(Optional.ofNullable(result.result()));
+                      state = State.READY;
+                      onLoaded.run();
+                    }));
   }
 
   private void endLoad(AsyncResult<List<SoughtId>> notFound) {

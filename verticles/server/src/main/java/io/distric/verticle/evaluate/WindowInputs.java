@@ -4,6 +4,8 @@ import io.distric.access.Client;
 import io.distric.api.Problem;
 import io.distric.api.ProblemCode;
 import io.distric.catalog.ActiveCatalog;
+import io.distric.catalog.runs.InvalidStartException;
+import io.distric.catalog.runs.MatchedRuns;
 import io.distric.codec.WireWriter;
 import io.distric.command.SourceOffset;
 import io.distric.dsl.ast.Uncounts;
@@ -16,6 +18,7 @@ import io.distric.dsl.window.WindowAccess;
 import io.distric.dsl.window.WindowHasher;
 import io.distric.dsl.window.WindowShape;
 import io.distric.dsl.window.WindowState;
+import io.distric.facts.FactsMachine;
 import io.distric.facts.TableVersion;
 import io.distric.facts.WindowValues;
 import io.distric.facts.WindowedMessage;
@@ -29,6 +32,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,22 +53,31 @@ final class WindowInputs {
   private final WindowedHashes hashes;
   private final WireWriter basis = new WireWriter(64);
   private final List<Long> reversible;
+  private final Function<WindowedMessage, List<WindowedMessage>> earlier;
   private @Nullable Matches matches;
+
+  /** The last preview from disk, until its message is prepared again. */
+  private @Nullable Loaded loaded;
 
   /** See {@link #checkLimits}. */
   private @Nullable Problem refusal;
+
+  private record Loaded(InboundMessage sent, Optional<WindowValues> values) {}
 
   /**
    * Prepares the use of a version of the rules.
    *
    * @param secret key for the hashes of window keys
+   * @param earlier returns the messages that will change the values of a message before it counts
    * @param previous its buffers are reused, so it must not be used again
    */
   WindowInputs(
       ActiveCatalog catalog,
       CountStage.Parts parts,
       byte[] secret,
+      Function<WindowedMessage, List<WindowedMessage>> earlier,
       @Nullable WindowInputs previous) {
+    this.earlier = earlier;
     this.catalog = catalog;
     this.parts = parts;
     this.settings = parts.settings();
@@ -97,7 +110,7 @@ final class WindowInputs {
    *
    * @param deadline see {@link MessageFacts#deadline}
    * @param position of the message in its batch
-   * @return null if the message is invalid, or if its id is being loaded
+   * @return null if the message is invalid, or if its id or its keys are being loaded
    */
   @Nullable MessageFacts prepare(
       InboundMessage sent, long receivedAt, long deadline, BatchFacts batch, int position) {
@@ -131,9 +144,6 @@ final class WindowInputs {
       batch.refuse(position, Refusals.of(view.violations()));
       return null;
     }
-    if (request.lacksTime()) {
-      parts.untimed().increment();
-    }
     String sentId = partitions.sentId(message);
     String id = sentId == null ? settings.newId() : sentId;
     int partition = partitions.of(message, id);
@@ -150,9 +160,16 @@ final class WindowInputs {
     // The repetition of an accepted message gets its first receipt, whatever the counts are.
     boolean isSuspect =
         windowed.origin() != Origin.ACCEPTED
+            && !request.accesses().isEmpty()
             && catalog.matcher().windows().isSuspect(view)
             && !EndpointIds.isKnown(message, partitions);
     completeWithoutLog(facts, partition, isSuspect);
+    if (parts.loader().isLoading()) {
+      return null;
+    }
+    if (request.lacksTime()) {
+      parts.untimed().increment();
+    }
     batch.add(position, facts);
     return facts;
   }
@@ -259,7 +276,7 @@ final class WindowInputs {
    * Tries the rules with the values of this replica, so that windows do not count a message that a
    * rule or its partition would refuse. Decisions alone need no partition.
    *
-   * @param isSuspect whether the message has a value of a wrong type
+   * @param isSuspect whether the message has a wrong or missing value
    */
   private void tryRules(MessageFacts facts, int partition, boolean isSuspect) {
     // Only the leader knows the reserve for the messages of workflows. Their repetitions count
@@ -273,15 +290,14 @@ final class WindowInputs {
       return;
     }
     facts.previewed = lacksRoom;
-    // Counting brings a key back from the disk, so its next message is tried.
-    WindowValues values =
-        parts.access().log().machine().previewInMemory(facts.windowed).orElse(null);
+    WindowValues values = preview(facts.windowed, isSuspect).orElse(null);
     if (values == null || values.conflict()) {
       return;
     }
     Matches expected = match(facts, values);
-    if (isSuspect && view.isRefused()) {
-      facts.refuse(Refusals.of(view.violations()));
+    Problem fault = isSuspect ? fault(expected, values.timeOf(facts.windowed.receivedAt())) : null;
+    if (fault != null) {
+      facts.refuse(fault);
       return;
     }
     if (!lacksRoom) {
@@ -297,7 +313,50 @@ final class WindowInputs {
     }
   }
 
+  /** Returns nothing if the values are on disk. For a suspect message, it begins to read them. */
+  @SuppressWarnings("ReferenceEquality") // equal messages can get other values
+  private Optional<WindowValues> preview(WindowedMessage message, boolean isSuspect) {
+    FactsMachine machine = parts.access().log().machine();
+    if (!isSuspect) {
+      // Counting brings a key back from the disk, so its next message is tried for room.
+      return machine.previewInMemory(message);
+    }
+    InboundMessage sent = reader.sent();
+    Loaded last = loaded;
+    loaded = null;
+    if (last != null && last.sent() == sent) {
+      return last.values();
+    }
+    List<WindowedMessage> before = earlier.apply(message);
+    Optional<WindowValues> values = machine.previewInMemory(before, message);
+    if (values.isEmpty() && before.isEmpty()) {
+      parts.loader().read(() -> machine.preview(message), it -> loaded = new Loaded(sent, it));
+    }
+    return values;
+  }
+
+  /** Returns the error with which the {@link Evaluation} would refuse these results, or null. */
+  private @Nullable Problem fault(Matches expected, long now) {
+    if (view.isRefused()) {
+      return Refusals.of(view.violations());
+    }
+    Problem outside = MessageScope.refusal(reader.sent(), expected);
+    if (outside != null) {
+      return outside;
+    }
+    try {
+      var _ = MatchedRuns.possible(expected, catalog, now);
+      return null;
+    } catch (InvalidStartException e) {
+      return ProblemCode.BAD_START.problem(String.valueOf(e.getMessage()));
+    }
+  }
+
   private Matches match(MessageFacts facts, WindowValues values) {
+    if (facts.decoded != null) {
+      // Windows have seen the time of a Kafka record, but rules see the time of arrival.
+      view.restore(facts.decoded.fields(), values.timeOf(facts.windowed.receivedAt()));
+    }
     matches = matches == null ? catalog.matcher().newMatches() : matches;
     view.setFacts(
         new Facts(

@@ -1,0 +1,122 @@
+package io.distric.dsl.compile;
+
+import static io.distric.dsl.compile.ClassDescriptors.SLOTS;
+
+import io.distric.dsl.ast.Expr;
+import io.distric.dsl.ast.Expr.BinaryOperator;
+import io.distric.dsl.ast.FactNames;
+import io.distric.dsl.ast.Rule;
+import io.distric.dsl.expand.ReadPaths;
+import io.distric.dsl.match.message.SchemaMark;
+import io.distric.dsl.match.message.SlotTable;
+import io.distric.dsl.match.rule.Need;
+import io.distric.dsl.match.rule.Prechecks;
+import io.distric.dsl.source.Span;
+import io.distric.dsl.value.Truth;
+import io.distric.dsl.value.Value;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Compiles the {@link Prechecks} of a catalog. Used once. */
+final class PrecheckCompiler {
+
+  /** For a value of more rules, a trial with the index is faster than testing their conditions. */
+  private static final int CONDITIONS_MAX = 100;
+
+  private static final Value FRACTION = new Value.Num(new BigDecimal("0.5"));
+
+  private final Environment environment;
+  private final SlotTable slots;
+  private final Set<Expr.Segment> changed;
+  private final DispatchClassWriter writer = new DispatchClassWriter(SLOTS);
+
+  /**
+   * Creates a compiler.
+   *
+   * @param changed the first steps of the fields that rules set
+   */
+  PrecheckCompiler(Environment environment, SlotTable slots, Set<Expr.Segment> changed) {
+    this.environment = environment;
+    this.slots = slots;
+    this.changed = Set.copyOf(changed);
+  }
+
+  /** Takes the values with the rules that need them. */
+  Prechecks compile(Map<NeededValue, List<Rule>> values) {
+    List<Prechecks.Check> checks = new ArrayList<>();
+    values.forEach(
+        (needed, rules) -> {
+          if (isKnownEarly(needed.value()) && !alwaysFits(needed.value(), needed.need())) {
+            checks.add(check(needed, rules));
+          }
+        });
+    return new Prechecks(checks, RuleCompiler.load(writer));
+  }
+
+  /** Whether an expression has its value before windows count and rules run. */
+  private boolean isKnownEarly(Expr expr) {
+    return ReadPaths.of(expr).stream()
+        .noneMatch(
+            path ->
+                FactNames.isFact(path.head())
+                    || slots.scores().containsKey(path.head())
+                    || path.field().stream().limit(1).anyMatch(changed::contains));
+  }
+
+  private static boolean alwaysFits(Expr expr, Need need) {
+    return sample(expr).filter(need::accepts).isPresent() && need.accepts(Value.Missing.MISSING);
+  }
+
+  /** Returns a value of the type that an operator gives, besides the missing value. */
+  private static Optional<Value> sample(Expr expr) {
+    if (!(expr instanceof Expr.Binary binary)) {
+      return expr instanceof Expr.Is || expr instanceof Expr.Between
+          ? Optional.of(Value.Bool.TRUE)
+          : Optional.empty();
+    }
+    return switch (binary.operator()) {
+      case ADD, COALESCE -> Optional.empty();
+      case SUBTRACT, MULTIPLY, DIVIDE, REMAINDER, POWER -> Optional.of(FRACTION);
+      case AND, OR, EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL ->
+          Optional.of(Value.Bool.TRUE);
+      case IN, NOT_IN, CONTAINS, STARTS_WITH, ENDS_WITH, MATCHES -> Optional.of(Value.Bool.TRUE);
+    };
+  }
+
+  private Prechecks.Check check(NeededValue needed, List<Rule> rules) {
+    RuleNameWriter names =
+        new RuleNameWriter(environment, slots, needed.on(), List.of(), List.of(), new BitSet());
+    int slot = needed.value() instanceof Expr.Path path ? names.slot(path) : -1;
+    int value = slot < 0 ? writer.value(names, code -> code.returning(needed.value())) : -1;
+    List<Integer> conditions =
+        conditions(rules).stream()
+            .map(it -> writer.test(names, code -> code.conditions().returnIs(it, Truth.TRUE)))
+            .toList();
+    SchemaMark schema = needed.on().map(slots::mark).orElse(SchemaMark.ANY);
+    return new Prechecks.Check(schema, needed.need(), slot, value, conditions);
+  }
+
+  /** Returns conditions of which one holds if any of the rules applies; none if that is open. */
+  private List<Expr> conditions(List<Rule> rules) {
+    if (rules.size() > CONDITIONS_MAX) {
+      return List.of();
+    }
+    List<Optional<Expr>> all = rules.stream().map(this::earlyCondition).distinct().toList();
+    return all.contains(Optional.empty())
+        ? List.of()
+        : all.stream().flatMap(Optional::stream).toList();
+  }
+
+  private Optional<Expr> earlyCondition(Rule rule) {
+    return rule.when().stream()
+        .flatMap(when -> when.operands(BinaryOperator.AND).stream())
+        .flatMap(part -> NeededValue.withoutLets(part, rule))
+        .filter(part -> isKnownEarly(part) && !NeededValue.decides(part))
+        .reduce((one, other) -> new Expr.Binary(BinaryOperator.AND, one, other, Span.NONE));
+  }
+}
