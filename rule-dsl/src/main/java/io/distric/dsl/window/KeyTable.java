@@ -234,10 +234,10 @@ final class KeyTable {
     moved.delete(keyHigh, keyLow);
   }
 
-  /** Adds a key to another table, with the copy of {@link #keepSpare}. */
+  /** Adds a key to another table, with the copy of {@link #keepSpare}. Never reads the disk. */
   void copyKey(WindowAccess key, KeyTable target) {
     for (long keyHigh : new long[] {key.keyHigh(), ~key.keyHigh()}) {
-      byte[] record = get(keyHigh, key.keyLow());
+      byte[] record = find(keyHigh, key.keyLow()) == NONE ? null : get(keyHigh, key.keyLow());
       if (record != null) {
         target.put(record);
       }
