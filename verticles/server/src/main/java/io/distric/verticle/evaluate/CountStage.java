@@ -11,8 +11,15 @@ import io.distric.protocol.InboundMessage;
 import io.distric.protocol.Refusals;
 import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,12 +52,10 @@ final class CountStage {
   /** Check the time after this many messages. */
   private static final int CLOCK_EVERY = 16;
 
-  /** A trial of the rules counts at most this many waiting messages, while it locks the log. */
-  private static final int EARLIER_MAX = 100;
-
   private final Parts parts;
   private final Log log;
   private final List<Job> queue = new ArrayList<>();
+  private final Waiting waiting = new Waiting();
 
   /** Number of batches at the head of the queue that only wait for their values. */
   private int prepared;
@@ -171,7 +176,7 @@ final class CountStage {
       return refuseIfLate(job, NO_ROOM);
     }
     if (inputs == null || !inputs.uses(catalog)) {
-      inputs = new WindowInputs(catalog, parts, secret, this::earlier, inputs);
+      inputs = new WindowInputs(catalog, parts, secret, waiting, inputs);
     }
     inputs.checkLimits();
     List<InboundMessage> messages = job.batch.open().messages();
@@ -192,31 +197,6 @@ final class CountStage {
     return job.position == messages.size() ? Progress.DONE : Progress.OUT_OF_TIME;
   }
 
-  /** Returns the last messages that share a key with the next one, and wait for their values. */
-  private List<WindowedMessage> earlier(WindowedMessage next) {
-    List<WindowedMessage> found = new ArrayList<>();
-    for (Job job : queue.subList(0, prepared + 1).reversed()) {
-      for (int i = job.position - 1; i >= 0 && found.size() < EARLIER_MAX; i--) {
-        MessageFacts other = job.facts.of(i);
-        if (other != null && !other.isComplete() && sharesKey(other.windowed, next)) {
-          found.add(other.windowed);
-        }
-      }
-    }
-    return found.reversed();
-  }
-
-  private static boolean sharesKey(WindowedMessage one, WindowedMessage other) {
-    for (WindowAccess access : one.accesses()) {
-      for (WindowAccess own : other.accesses()) {
-        if (access.hasKeyOf(own)) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
   private boolean isFull() {
     return ownBytes + passedBytes >= VALUE_BYTES_MAX;
   }
@@ -235,6 +215,7 @@ final class CountStage {
       }
       if (facts != null && !facts.isComplete()) {
         log.count(facts);
+        waiting.add(facts);
       }
     } catch (ValueTooLargeException tooLarge) {
       job.facts.refuse(job.position, Refusals.of(tooLarge));
@@ -268,6 +249,7 @@ final class CountStage {
 
   /** Removes the first batches whose messages all have values or a refusal. */
   List<Batch> removeComplete() {
+    waiting.removeComplete();
     List<Batch> complete = new ArrayList<>();
     for (Job job : queue.subList(0, prepared)) {
       if (!job.facts.isComplete()) {
@@ -281,5 +263,85 @@ final class CountStage {
     queue.subList(0, complete.size()).clear();
     prepared -= complete.size();
     return complete;
+  }
+
+  /**
+   * The messages that wait for their values from the log.
+   *
+   * <p>Only a trial of the rules searches them, so they enter the index at the first search.
+   */
+  static final class Waiting {
+
+    /** A trial counts at most this many messages for each key, while it locks the log. */
+    private static final int PER_KEY_MAX = 100;
+
+    private final Deque<MessageFacts> indexed = new ArrayDeque<>();
+    private final Deque<MessageFacts> newer = new ArrayDeque<>();
+    private final Map<Key, Deque<Numbered>> byKey = new HashMap<>();
+    private long lastNumber;
+
+    private record Key(long window, long high, long low) {}
+
+    private record Numbered(long number, WindowedMessage message) {}
+
+    void add(MessageFacts message) {
+      newer.add(message);
+    }
+
+    /** Forgets the messages that have their values. They complete in their order. */
+    void removeComplete() {
+      while (!indexed.isEmpty() && indexed.getFirst().isComplete()) {
+        unindex(indexed.removeFirst());
+      }
+      while (!newer.isEmpty() && newer.getFirst().isComplete()) {
+        newer.removeFirst();
+      }
+    }
+
+    private void unindex(MessageFacts oldest) {
+      for (WindowAccess access : oldest.windowed.accesses()) {
+        Deque<Numbered> all = access.counts() ? byKey.get(key(access)) : null;
+        if (all != null) {
+          all.removeFirst();
+          if (all.isEmpty()) {
+            byKey.remove(key(access));
+          }
+        }
+      }
+    }
+
+    /** Returns the last messages that count in the keys of another one, in their order. */
+    List<WindowedMessage> before(WindowedMessage next) {
+      removeComplete();
+      while (!newer.isEmpty()) {
+        index(newer.removeFirst());
+      }
+      SortedMap<Long, WindowedMessage> found = new TreeMap<>();
+      for (WindowAccess access : next.accesses()) {
+        Deque<Numbered> all = byKey.get(key(access));
+        if (all != null) {
+          Iterator<Numbered> last = all.descendingIterator();
+          for (int i = 0; i < PER_KEY_MAX && last.hasNext(); i++) {
+            Numbered other = last.next();
+            found.put(other.number, other.message);
+          }
+        }
+      }
+      return List.copyOf(found.values());
+    }
+
+    private void index(MessageFacts message) {
+      indexed.add(message);
+      Numbered numbered = new Numbered(++lastNumber, message.windowed);
+      for (WindowAccess access : message.windowed.accesses()) {
+        if (access.counts()) {
+          byKey.computeIfAbsent(key(access), _ -> new ArrayDeque<>(1)).add(numbered);
+        }
+      }
+    }
+
+    private static Key key(WindowAccess access) {
+      return new Key(access.window().id(), access.keyHigh(), access.keyLow());
+    }
   }
 }

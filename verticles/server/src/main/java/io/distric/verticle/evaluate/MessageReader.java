@@ -104,6 +104,15 @@ final class MessageReader {
     return decoded.complete();
   }
 
+  /** Reads the last message with another time. It must be valid. */
+  void readAgain(MessageView view, long now) {
+    try {
+      var _ = readBody(view, now);
+    } catch (MalformedMessage e) {
+      throw new IllegalStateException("a message is valid only at its first reading", e);
+    }
+  }
+
   private boolean isConverted() {
     return sent.format() != InboundMessage.Format.JSON;
   }

@@ -32,7 +32,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +52,7 @@ final class WindowInputs {
   private final WindowedHashes hashes;
   private final WireWriter basis = new WireWriter(64);
   private final List<Long> reversible;
-  private final Function<WindowedMessage, List<WindowedMessage>> earlier;
+  private final CountStage.Waiting waiting;
   private @Nullable Matches matches;
 
   /** The last preview from disk, until its message is prepared again. */
@@ -68,16 +67,16 @@ final class WindowInputs {
    * Prepares the use of a version of the rules.
    *
    * @param secret key for the hashes of window keys
-   * @param earlier returns the messages that will change the values of a message before it counts
+   * @param waiting the messages that will change the values of a message before it counts
    * @param previous its buffers are reused, so it must not be used again
    */
   WindowInputs(
       ActiveCatalog catalog,
       CountStage.Parts parts,
       byte[] secret,
-      Function<WindowedMessage, List<WindowedMessage>> earlier,
+      CountStage.Waiting waiting,
       @Nullable WindowInputs previous) {
-    this.earlier = earlier;
+    this.waiting = waiting;
     this.catalog = catalog;
     this.parts = parts;
     this.settings = parts.settings();
@@ -119,11 +118,7 @@ final class WindowInputs {
       batch.refuse(position, tooLarge);
       return null;
     }
-    String recordTime = sent.recordTime();
-    long time =
-        recordTime == null
-            ? receivedAt
-            : Math.min(receivedAt, Instant.parse(recordTime).toEpochMilli());
+    long time = timeOf(sent, receivedAt);
     InboundMessage message;
     try {
       message = reader.readToKeep(sent, view, time);
@@ -172,6 +167,13 @@ final class WindowInputs {
     }
     batch.add(position, facts);
     return facts;
+  }
+
+  private static long timeOf(InboundMessage sent, long receivedAt) {
+    String recordTime = sent.recordTime();
+    return recordTime == null
+        ? receivedAt
+        : Math.min(receivedAt, Instant.parse(recordTime).toEpochMilli());
   }
 
   private boolean isReversible(WindowRequest request) {
@@ -327,7 +329,7 @@ final class WindowInputs {
     if (last != null && last.sent() == sent) {
       return last.values();
     }
-    List<WindowedMessage> before = earlier.apply(message);
+    List<WindowedMessage> before = waiting.before(message);
     Optional<WindowValues> values = machine.previewInMemory(before, message);
     if (values.isEmpty() && before.isEmpty()) {
       parts.loader().read(() -> machine.preview(message), it -> loaded = new Loaded(sent, it));
@@ -353,9 +355,12 @@ final class WindowInputs {
   }
 
   private Matches match(MessageFacts facts, WindowValues values) {
+    // Windows have seen the time of a Kafka record, but rules see the time of arrival.
+    long now = values.timeOf(facts.windowed.receivedAt());
     if (facts.decoded != null) {
-      // Windows have seen the time of a Kafka record, but rules see the time of arrival.
-      view.restore(facts.decoded.fields(), values.timeOf(facts.windowed.receivedAt()));
+      view.restore(facts.decoded.fields(), now);
+    } else if (now != facts.windowed.time()) {
+      reader.readAgain(view, now);
     }
     matches = matches == null ? catalog.matcher().newMatches() : matches;
     view.setFacts(

@@ -153,6 +153,33 @@ final class CountStageTest {
   }
 
   @Test
+  void shouldTryAMessageAfterAnEarlierOneBehindManyThatShareAnotherKey() {
+    // given
+    String rules =
+        """
+        window seen { key card  over 1h }
+        window of_shop { key shop  over 1h }
+        rule first { when seen.count == 1 and of_shop.count > 0  run w {} with { delay: d } }
+        workflow w { wait z: 1s }
+        """;
+    String[] messages = new String[152];
+    Arrays.setAll(messages, "{'shop':'s','card':'c%d','d':'1h'}"::formatted);
+    messages[150] = "{'shop':'s','card':'c0'}";
+    messages[151] = "{'shop':'s','card':'new'}";
+    stage.add(stages.batch(Stages.catalog(1, rules), messages));
+
+    // when
+    stage.prepare(Stages.noDeadline());
+
+    // then
+    stages.commit();
+    assertEquals(List.of("ok", "422"), outcomes(stage).subList(150, 152));
+    stage.add(stages.batch(Stages.catalog(1, rules), "{'shop':'s','card':'other'}"));
+    stage.prepare(Stages.noDeadline());
+    assertEquals(List.of("422"), outcomes(stage));
+  }
+
+  @Test
   void shouldWaitUntilTheLogIsCreated() {
     // given
     stages.secret = new byte[0];
