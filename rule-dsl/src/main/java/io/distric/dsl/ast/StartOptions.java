@@ -1,11 +1,16 @@
 package io.distric.dsl.ast;
 
 import io.distric.dsl.value.Paths;
+import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -112,6 +117,24 @@ public final class StartOptions {
       case Value.Missing _, Value.Null _, Value.Items _, Value.Fields _ -> false;
       case Value.Text _, Value.Num _, Value.Bool _, Value.Time _, Value.Length _ -> true;
     };
+  }
+
+  /** Reads the value of an option that is a duration. Empty if it is none. */
+  public static Optional<Duration> duration(Value value) {
+    return switch (value) {
+      case Value.Text(String text) -> Times.duration(text);
+      case Value.Length(Duration length) -> Optional.of(length);
+      default -> Optional.empty();
+    };
+  }
+
+  /** Reads a text for {@link #START_AT}. Empty if it is no time with an offset. */
+  public static OptionalLong epochMillis(String text) {
+    try {
+      return OptionalLong.of(OffsetDateTime.parse(text).toInstant().toEpochMilli());
+    } catch (DateTimeParseException | ArithmeticException _) {
+      return OptionalLong.empty();
+    }
   }
 
   /** Returns only the options that apply to tasks. */

@@ -17,6 +17,7 @@ import io.distric.dsl.value.Value;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,12 +29,23 @@ final class PrecheckCompiler {
   /** For a value of more rules, a trial with the index is faster than testing their conditions. */
   private static final int CONDITIONS_MAX = 100;
 
+  /** For more values, a trial of each message is faster than testing them. */
+  private static final int VALUES_MAX = 1000;
+
+  /** Limits the conditions of all values together, because each edit compiles them again. */
+  private static final int ALL_CONDITIONS_MAX = 2000;
+
   private static final Value FRACTION = new Value.Num(new BigDecimal("0.5"));
 
   private final Environment environment;
   private final SlotTable slots;
   private final Set<Expr.Segment> changed;
   private final DispatchClassWriter writer = new DispatchClassWriter(SLOTS);
+
+  /** The numbers of the compiled conditions. The columns of a decision have the same ones. */
+  private final Map<Condition, Integer> numbers = new HashMap<>();
+
+  private record Condition(Optional<String> on, Expr expr) {}
 
   /**
    * Creates a compiler.
@@ -48,14 +60,25 @@ final class PrecheckCompiler {
 
   /** Takes the values with the rules that need them. */
   Prechecks compile(Map<NeededValue, List<Rule>> values) {
+    List<Map.Entry<NeededValue, List<Rule>>> tested =
+        values.entrySet().stream()
+            .filter(it -> needsTest(it.getKey()))
+            .limit(VALUES_MAX + 1)
+            .toList();
+    if (tested.size() > VALUES_MAX) {
+      return Prechecks.ALWAYS_FAIL;
+    }
+    int rulesMax = Math.min(CONDITIONS_MAX, ALL_CONDITIONS_MAX / Math.max(1, tested.size()));
     List<Prechecks.Check> checks = new ArrayList<>();
-    values.forEach(
-        (needed, rules) -> {
-          if (isKnownEarly(needed.value()) && !alwaysFits(needed.value(), needed.need())) {
-            checks.add(check(needed, rules));
-          }
-        });
+    for (Map.Entry<NeededValue, List<Rule>> value : tested) {
+      List<Rule> rules = value.getValue();
+      checks.add(check(value.getKey(), rules.size() > rulesMax ? List.of() : conditions(rules)));
+    }
     return new Prechecks(checks, RuleCompiler.load(writer));
+  }
+
+  private boolean needsTest(NeededValue needed) {
+    return isKnownEarly(needed.value()) && !alwaysFits(needed.value(), needed.need());
   }
 
   /** Whether an expression has its value before windows count and rules run. */
@@ -88,24 +111,26 @@ final class PrecheckCompiler {
     };
   }
 
-  private Prechecks.Check check(NeededValue needed, List<Rule> rules) {
+  private Prechecks.Check check(NeededValue needed, List<Expr> early) {
     RuleNameWriter names =
         new RuleNameWriter(environment, slots, needed.on(), List.of(), List.of(), new BitSet());
     int slot = needed.value() instanceof Expr.Path path ? names.slot(path) : -1;
     int value = slot < 0 ? writer.value(names, code -> code.returning(needed.value())) : -1;
     List<Integer> conditions =
-        conditions(rules).stream()
-            .map(it -> writer.test(names, code -> code.conditions().returnIs(it, Truth.TRUE)))
+        early.stream()
+            .map(
+                it -> numbers.computeIfAbsent(new Condition(needed.on(), it), _ -> test(names, it)))
             .toList();
     SchemaMark schema = needed.on().map(slots::mark).orElse(SchemaMark.ANY);
     return new Prechecks.Check(schema, needed.need(), slot, value, conditions);
   }
 
+  private int test(RuleNameWriter names, Expr condition) {
+    return writer.test(names, code -> code.conditions().returnIs(condition, Truth.TRUE));
+  }
+
   /** Returns conditions of which one holds if any of the rules applies; none if that is open. */
   private List<Expr> conditions(List<Rule> rules) {
-    if (rules.size() > CONDITIONS_MAX) {
-      return List.of();
-    }
     List<Optional<Expr>> all = rules.stream().map(this::earlyCondition).distinct().toList();
     return all.contains(Optional.empty())
         ? List.of()

@@ -27,7 +27,7 @@ public final class CompiledModel {
 
   /** Returns the values that an input can have. */
   public Need need(int input) {
-    return new Need.Input(prediction.takesText(input));
+    return new Need.Input(prediction, input);
   }
 
   /** Does the same as {@link #predict(Value[])}, and notes an input of a wrong type. */

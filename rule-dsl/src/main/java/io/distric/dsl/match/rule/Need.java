@@ -3,12 +3,10 @@ package io.distric.dsl.match.rule;
 import io.distric.dsl.ast.Decision;
 import io.distric.dsl.ast.Schema;
 import io.distric.dsl.ast.StartOptions;
+import io.distric.dsl.expand.Prediction;
 import io.distric.dsl.match.message.MessageSlots;
 import io.distric.dsl.value.Comparison;
-import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 
 /** The values that a decision, a model or an option can use. Others can refuse a message. */
@@ -18,11 +16,6 @@ public sealed interface Need {
 
   /** Whether all texts are accepted. */
   default boolean takesTexts() {
-    return false;
-  }
-
-  /** Whether the text in a slot is accepted without being converted. */
-  default boolean isUsual(MessageSlots slots, int slot) {
     return false;
   }
 
@@ -38,7 +31,7 @@ public sealed interface Need {
 
   /** Does the same as {@link #accepts} for a slot, and creates no value in the usual cases. */
   default boolean accepts(MessageSlots slots, int slot) {
-    if (slots.isText(slot) && (takesTexts() || isUsual(slots, slot))) {
+    if (slots.isText(slot) && takesTexts()) {
       return true;
     }
     boolean whole =
@@ -66,25 +59,22 @@ public sealed interface Need {
     }
 
     @Override
-    public boolean isUsual(MessageSlots slots, int slot) {
-      return (column.type() == Schema.Type.Scalar.DURATION && UsualTimes.isDuration(slots, slot))
-          || (column.type() == Schema.Type.Scalar.TIMESTAMP && UsualTimes.isTime(slots, slot));
-    }
-
-    @Override
     public List<String> texts() {
       return column.type() instanceof Schema.Type.Enumeration(var all) ? all : List.of();
     }
   }
 
   /** An input of a trained model. */
-  record Input(boolean takesTexts) implements Need {
+  record Input(Prediction model, int input) implements Need {
 
     @Override
     public boolean accepts(Value value) {
-      return value instanceof Value.Text
-          ? takesTexts
-          : value instanceof Value.Num || value instanceof Value.Bool || Comparison.isAbsent(value);
+      return model.accepts(input, value);
+    }
+
+    @Override
+    public boolean takesTexts() {
+      return model.takesText(input);
     }
 
     @Override
@@ -109,30 +99,12 @@ public sealed interface Need {
       return switch (this) {
         case PRESENT -> StartOptions.isValue(value);
         case ABSENT -> Comparison.isAbsent(value);
-        case DURATION ->
-            value instanceof Value.Text text
-                ? Times.duration(text.value()).isPresent()
-                : value instanceof Value.Length || Comparison.isAbsent(value);
+        case DURATION -> Comparison.isAbsent(value) || StartOptions.duration(value).isPresent();
         case TIME ->
             value instanceof Value.Text text
-                ? isTime(text.value())
+                ? StartOptions.epochMillis(text.value()).isPresent()
                 : value instanceof Value.Time || Comparison.isAbsent(value);
       };
-    }
-
-    @Override
-    public boolean isUsual(MessageSlots slots, int slot) {
-      return (this == DURATION && UsualTimes.isDuration(slots, slot))
-          || (this == TIME && UsualTimes.isTime(slots, slot));
-    }
-
-    private static boolean isTime(String text) {
-      try {
-        var _ = OffsetDateTime.parse(text).toInstant().toEpochMilli();
-        return true;
-      } catch (DateTimeParseException | ArithmeticException _) {
-        return false;
-      }
     }
 
     @Override

@@ -14,8 +14,12 @@ import org.jspecify.annotations.Nullable;
 public final class Prechecks {
 
   /** Tests nothing. */
-  public static final Prechecks NONE = new Prechecks(List.of(), null);
+  public static final Prechecks NONE = new Prechecks(List.of(), null, false);
 
+  /** Causes a trial of each message. */
+  public static final Prechecks ALWAYS_FAIL = new Prechecks(List.of(), null, true);
+
+  private final boolean alwaysFail;
   private final Check[] checks;
   private final @Nullable RuleCode code;
 
@@ -80,7 +84,12 @@ public final class Prechecks {
   }
 
   /** Takes tests, and the code of their values and conditions. */
-  public Prechecks(List<Check> checks, @Nullable RuleCode code) {
+  public Prechecks(List<Check> checks, RuleCode code) {
+    this(checks, code, false);
+  }
+
+  private Prechecks(List<Check> checks, @Nullable RuleCode code, boolean alwaysFail) {
+    this.alwaysFail = alwaysFail;
     this.checks = checks.toArray(Check[]::new);
     this.code = code;
   }
@@ -88,7 +97,7 @@ public final class Prechecks {
   /** Whether a rule that can apply to a message would get a value that it cannot use. */
   boolean fail(MessageSlots slots) {
     if (code == null || checks.length == 0) {
-      return false;
+      return alwaysFail;
     }
     boolean begun = slots.budget().begin();
     try {

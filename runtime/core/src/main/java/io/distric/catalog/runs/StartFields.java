@@ -9,14 +9,10 @@ import io.distric.command.TaggedFields.Field;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Options;
 import io.distric.dsl.ast.StartOptions;
-import io.distric.dsl.value.Times;
 import io.distric.dsl.value.Value;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the {@link StartOptions} of a run to fields of the new instance. */
@@ -94,15 +90,10 @@ final class StartFields {
     if (value instanceof Value.Missing || value instanceof Value.Null) {
       return null;
     }
-    Optional<Duration> given =
-        switch (value) {
-          case Value.Text(String text) -> Times.duration(text);
-          case Value.Length(Duration length) -> Optional.of(length);
-          default -> Optional.empty();
-        };
     Duration length =
-        given.orElseThrow(
-            () -> invalid(option, String.valueOf(KeyText.of(value)), "a duration such as 10m"));
+        StartOptions.duration(value)
+            .orElseThrow(
+                () -> invalid(option, String.valueOf(KeyText.of(value)), "a duration such as 10m"));
     if (length.isNegative()) {
       return 0L;
     }
@@ -122,11 +113,8 @@ final class StartFields {
   }
 
   private static long instant(String text) throws InvalidStartException {
-    try {
-      return OffsetDateTime.parse(text).toInstant().toEpochMilli();
-    } catch (DateTimeParseException | ArithmeticException e) {
-      throw invalid("start_at", text, "a time with its offset, such as 2026-01-31T08:00:00+01:00");
-    }
+    String expected = "a time with its offset, such as 2026-01-31T08:00:00+01:00";
+    return StartOptions.epochMillis(text).orElseThrow(() -> invalid("start_at", text, expected));
   }
 
   private static InvalidStartException invalid(String option, String found, String expected) {
