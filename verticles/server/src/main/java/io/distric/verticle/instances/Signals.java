@@ -226,6 +226,10 @@ public final class Signals {
   private List<SentSignal> toReplaced(InstanceRecord instance, Signal signal) throws IOException {
     List<UUID> replaced =
         signal.key() == null ? List.of() : RestartChain.replacedBy(queries, instance);
+    if (!replaced.isEmpty()) {
+      // Their partitions can lag on this node.
+      RefusedException.ifPresent(gateway.catchUp().join().orElse(null));
+    }
     return replaced.stream().flatMap(old -> sentTo(old, signal).stream()).toList();
   }
 
