@@ -365,8 +365,8 @@ public final class ClusterCommand implements CliCommand {
     terminal.print(
         older.isEmpty() && unreachable.isEmpty()
             ? "All coordinators run the new release, but the upgrade is not finished, so that its"
-                  + " new features are off. See what the finish changes with 'distric cluster"
-                  + " finish-upgrade --dry-run', and then run it without this option."
+                + " new features are off. See what the finish changes with 'distric cluster"
+                + " finish-upgrade --dry-run', and then run it without this option."
             : ("The upgrade cannot be finished until all coordinators run the new release. Older"
                     + " release: %s. Not reachable: %s.")
                 .formatted(names(older), names(unreachable)));
