@@ -38,8 +38,9 @@ final class AsyncAttemptsTest {
   private final BlockingQueue<Started> started = new LinkedBlockingQueue<>();
   private final BlockingQueue<Runnable> loop = new LinkedBlockingQueue<>();
   private final List<Report> reports = new ArrayList<>();
+  private final Credentials none = new Credentials("", "", null, null, null);
   private final Settings settings =
-      new Settings(List.of(), "w", null, 1000, Map.of(), "", Duration.ZERO, false, null, Host.NONE);
+      new Settings(List.of(), "w", none, 1000, Map.of(), "", Duration.ZERO, false, null, Host.NONE);
   private final Semaphore gate = new Semaphore(Integer.MAX_VALUE / 2);
   private final Slots slots =
       new Slots(settings, Map.of("blocking", offer(true), "async", offer(false)));
