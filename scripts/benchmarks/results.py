@@ -110,7 +110,7 @@ def shown_table(template: str, figures: Figures) -> str:
     head, _, *rows = ([cell.strip() for cell in line[1:-1].split("|")] for line in lines)
     kept = [it for it in range(len(head)) if not is_empty(row[it] for row in rows)]
     filled = [[shown(row[it], figures) for it in kept] for row in rows if not is_empty(row)]
-    return table([head[it] for it in kept], filled)
+    return table([shown(head[it], figures) for it in kept], filled)
 
 
 def table(head: Sequence[str], rows: Sequence[Sequence[str]]) -> str:

@@ -36,6 +36,11 @@ def test_documents_and_chart_agree_with_the_saved_results() -> None:
         assert found == text, f"{file} is stale: run scripts/benchmark --write-only"
 
 
+def test_no_table_shows_the_name_of_a_figure() -> None:
+    saved = results.read_all(results.FOLDER)
+    assert [name for name in PARTS if "{" in pages.block(name, saved)] == []
+
+
 def test_page_has_a_place_for_each_part() -> None:
     places = re.findall(r"<!-- figures: (\S+) -->", pages.PAGE.read_text("utf-8"))
     assert sorted(places) == sorted([*PARTS, "requirements", "runs"])
