@@ -74,6 +74,8 @@ record Corpus(List<CorpusRule> rules, List<Map<String, Object>> messages) {
   String yaml() {
     StringBuilder yaml = new StringBuilder("rules:\n");
     for (CorpusRule rule : rules) {
+      // Tests that are drawn at random can contradict each other.
+      yaml.append("  # intended: R701\n");
       yaml.append("  - id: ").append(rule.id()).append("\n    priority: ").append(rule.priority());
       yaml.append("\n    when: ").append(rule.condition().yaml());
       yaml.append(

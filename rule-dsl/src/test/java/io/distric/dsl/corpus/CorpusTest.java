@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.check.Checker;
+import io.distric.dsl.check.Sources;
 import io.distric.dsl.compile.MatcherCompiler;
 import io.distric.dsl.compile.RuleChange;
+import io.distric.dsl.lint.Linter;
 import io.distric.dsl.match.DecoderLimits;
 import io.distric.dsl.match.MalformedMessage;
 import io.distric.dsl.match.Matcher;
@@ -14,6 +17,8 @@ import io.distric.dsl.match.Matches;
 import io.distric.dsl.match.MessageView;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
+import io.distric.dsl.source.Diagnostic;
+import io.distric.dsl.source.Mistakes;
 import io.distric.dsl.source.SourceText;
 import io.distric.qa.random.Cases;
 import io.distric.qa.random.Seed;
@@ -31,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class CorpusTest {
 
   private static final long SEED = Seed.get();
+  private static final long SEED_OF_BENCHMARK = 7;
   private static final int RULES = Integer.getInteger("distric.rules", 700);
   private static final int MESSAGES = Integer.getInteger("distric.messages", 60);
 
@@ -45,6 +51,21 @@ final class CorpusTest {
 
     // then
     check(corpus, matcher);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldHaveNoMistakeThatStopsTheBenchmark(Corpus.Shape shape) {
+    // given
+    Model model = model(Corpus.of(shape, RULES, 0, SEED_OF_BENCHMARK));
+    Sources sources = Sources.of("corpus.yaml");
+
+    // when
+    List<Diagnostic> found = new ArrayList<>(Checker.check(model, sources));
+    found.addAll(Linter.changes(model, model.rules(), sources));
+
+    // then
+    assertEquals(List.of(), found.stream().filter(Mistakes::isMistake).toList());
   }
 
   @ParameterizedTest
