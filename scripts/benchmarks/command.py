@@ -11,6 +11,7 @@ import sys
 import time
 import traceback
 from contextlib import suppress
+from dataclasses import replace
 
 from benchmarks import ROOT, BenchmarkError, pages, results
 from benchmarks.goals import GOALS
@@ -18,6 +19,7 @@ from benchmarks.parts import (
     GROUPS,
     PARTS,
     RATIOS,
+    REPEATED,
     USUAL,
     agent,
     availability,
@@ -26,10 +28,11 @@ from benchmarks.parts import (
     workflows,
 )
 from benchmarks.product import Product
-from benchmarks.run import LONG_FACTOR, Options, Part, Run
+from benchmarks.run import BASELINE, LONG_FACTOR, Options, Part, Run
 from checks.table import PREVIOUS_RELEASE
 
 WORK = ROOT / "target/benchmark"
+COMPARED = {regression.PART, *RATIOS, *REPEATED}
 DESCRIPTION = """\
 Measures DistriC on this machine, and writes the figures into README.md and
 docs/internals/benchmarks.md.
@@ -84,8 +87,7 @@ def parse() -> argparse.Namespace:
         "--baseline",
         type=release,
         metavar="RELEASE",
-        help="a commit, its ./distric, or 'previous', for regression and the parts of ratios."
-        " With messages or workflows, it adds the part regression",
+        help="a commit, its ./distric, or 'previous', for regression, ratios and requirements",
     )
     parser.add_argument(
         "--only",
@@ -110,17 +112,14 @@ def parse() -> argparse.Namespace:
             parser.error(f"there is no part '{name}'; choose from {', '.join([*PARTS, *GROUPS])}")
     if given.only and given.parts != ["workflows"]:
         parser.error("--only needs the part workflows, and no other")
-    if given.baseline and given.parts and "regression" not in given.parts:
-        if {"messages", "workflows"} & set(given.parts):
-            given.parts.append("regression")
-        elif not set(RATIOS) & set(named(given.parts)):
-            parser.error("--baseline needs the part regression, or one of ratios")
+    if given.baseline and given.parts and not COMPARED & set(named(given.parts)):
+        parser.error("--baseline needs the part regression, or one of ratios or requirements")
     return given
 
 
 def arguments_of(part: Part, options: Options) -> str:
     words = ["--long"] if options.long else []
-    if part in (regression.PART, saga.MEMORY_PART) or (options.baseline and part in RATIOS):
+    if part in (regression.PART, saga.MEMORY_PART) or (options.baseline and part in COMPARED):
         words.append(f"--baseline {regression.baseline(options).commit()}")
     if part is agent.PART:
         words.append(f"--minutes {options.minutes:g}")
@@ -128,6 +127,16 @@ def arguments_of(part: Part, options: Options) -> str:
         words += f"--minutes {options.minutes:g}", f"--fault-every {options.fault_every:g}"
         words += f"--rate {options.rate:g}", f"--seed {options.seed}"
     return " ".join(words)
+
+
+def repeat_with(baseline: Product, part: Part, run: Run) -> None:
+    """Measures the baseline, and adds its figures to those of the run."""
+    print("  the baseline:", flush=True)
+    options, result = replace(run.options, product=baseline), replace(run.result, figures={})
+    folder = run.folder / "baseline"
+    folder.mkdir()
+    part.measure(Run(options, folder, result))
+    run.result.figures |= {BASELINE + name: it for name, it in result.figures.items()}
 
 
 def measure(part: Part, options: Options) -> results.Result:
@@ -139,7 +148,10 @@ def measure(part: Part, options: Options) -> results.Result:
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
     try:
-        part.measure(Run(options, folder, result))
+        run = Run(options, folder, result)
+        part.measure(run)
+        if options.baseline and part in REPEATED:
+            repeat_with(options.baseline, part, run)
     finally:
         result.save(folder)
     if not options.only:

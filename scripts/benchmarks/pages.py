@@ -1,11 +1,11 @@
 """Writes the figures into the documents, between `<!-- figures: NAME -->` and `<!-- end -->`."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 
 from benchmarks import ROOT, BenchmarkError, chart
-from benchmarks.goals import GOALS, Goal
+from benchmarks.goals import GOALS
 from benchmarks.parts import PARTS, matching
 from benchmarks.requirements import REQUIREMENTS
 from benchmarks.results import Figure, Figures, Result, names, shown, shown_table, table
@@ -75,18 +75,23 @@ def check_complete(result: Result) -> None:
         raise BenchmarkError(f"the part {result.part} has not recorded {', '.join(missing)}")
 
 
-def judged(head: list[str], limits: Iterable[Goal], results: Results) -> str:
-    rows = (it.row(figures_of(it.part, results)) for it in limits)
-    return table(head, [row for row in rows if row])
-
-
 def goals(results: Results) -> str:
     """Returns the table that a run prints at its end. No document has it."""
-    return judged(["question", "result", "goal", "reached"], GOALS, results)
+    rows = (it.row(figures_of(it.part, results)) for it in GOALS)
+    return table(["question", "result", "goal", "reached"], [row for row in rows if row])
+
+
+def of_baseline(figures: Figures) -> Figures:
+    return {it.removeprefix(BASELINE): figures[it] for it in figures if it.startswith(BASELINE)}
 
 
 def requirements(results: Results) -> str:
-    return judged(["requirement", "result", "required", "met"], REQUIREMENTS, results)
+    rows = []
+    for requirement in REQUIREMENTS:
+        figures = figures_of(requirement.part, results)
+        if row := requirement.row(figures):
+            rows.append([*row, shown(requirement.result, of_baseline(figures))])
+    return table(["requirement", "result", "required", "met", "baseline"], rows)
 
 
 def runs(results: Results) -> str:

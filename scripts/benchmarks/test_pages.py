@@ -119,6 +119,12 @@ def test_missed_requirement_is_shown() -> None:
     assert "| p99 120 ms | p99 below 100 ms | **no** |" in pages.requirements({"commits": slow})
 
 
+def test_requirement_shows_the_baseline_and_judges_only_the_product() -> None:
+    figures = {"commit_p99": Figure.of([12], "ms"), "baseline_commit_p99": Figure.of([120], "ms")}
+    written = pages.requirements({"commits": replace(RESTART, figures=figures)})
+    assert written.endswith("| p99 12 ms | p99 below 100 ms | yes | p99 120 ms |")
+
+
 def test_percentile_of_commits_is_the_upper_end_of_its_bucket() -> None:
     at_most = Counter({0.001: 49, 0.002: 98, 0.004: 99, 0.008: 100, math.inf: 100})
     assert [commits.bound_millis(at_most, percent) for percent in (50, 99)] == [2, 4]

@@ -33,6 +33,8 @@ RATIOS = (
     saga.MEMORY_PART,
     saga.RESTART_PART,
 )
+REPEATED = (messages.PART, matching.PART, commits.PART, workers.PART, five.PART, rule_changes.PART)
+"""These parts measure one product. With a baseline, they run once more."""
 README = (
     decisions.PART,
     cluster_decisions.PART,
@@ -62,5 +64,5 @@ USUAL = (
     namespaces.PART,
 )
 PARTS = {part.name: part for part in (*USUAL, agent.PART, availability.PART)}
-GROUPS = {"overload": OVERLOAD, "ratios": RATIOS, "readme": README}
+GROUPS = {"overload": OVERLOAD, "ratios": RATIOS, "readme": README, "requirements": REPEATED}
 """Names for several parts."""

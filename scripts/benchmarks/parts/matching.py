@@ -5,7 +5,7 @@ from pathlib import Path
 
 from benchmarks import java
 from benchmarks.results import grouped
-from benchmarks.run import Options, Part, Run
+from benchmarks.run import BASELINE, Options, Part, Run
 
 CORPORA = (
     ("payments", 10_000, "payments"),
@@ -37,12 +37,13 @@ def measure(run: Run) -> None:
 
 
 def row(shape: str, rules: int, description: str) -> str:
-    figures = (f"{{{shape}_{rules}_{name}}}" for name in ("p50", "p99", "load"))
+    figures = [f"{{{shape}_{rules}_{name}}}" for name in ("p50", "p99", "load")]
+    figures += (f"{{{BASELINE}{shape}_{rules}_{name}}}" for name in ("p50", "load"))
     return f"| {description} | {grouped(f'{rules:,}')} | {' | '.join(figures)} |\n"
 
 
 TABLE = """
-| corpus | rules | p50 | p99 | loading |
-|---|---|---|---|---|
+| corpus | rules | p50 | p99 | loading | baseline, p50 | its loading |
+|---|---|---|---|---|---|---|
 """ + "".join(row(*corpus) for corpus in CORPORA)
 PART = Part("matching", "matching among many rules, without a node", measure, TABLE, prepare)

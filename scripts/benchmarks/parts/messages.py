@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from benchmarks import catalogs, loads
 from benchmarks.nodes import Cluster, Layout
-from benchmarks.run import Part, Run
+from benchmarks.run import BASELINE, Part, Run
 
 LAYOUT = Layout(catalogs.many_rules() + catalogs.THREE_TASKS)
 SINGLE = ("--rate=max", "--connections=64")
@@ -29,12 +29,19 @@ def measure(run: Run) -> None:
         measure_messages(run, "stored", cluster)
 
 
+def row(title: str, name: str) -> str:
+    cells = f"{{{name}_rate}}", f"{{{name}_cpu:median}}", f"{{{BASELINE}{name}_rate}}"
+    return f"| {title} | {' | '.join(cells)} |\n"
+
+
+ROWS = {
+    "mixed_single": "single, 1 % match one of 1 000 rules",
+    "mixed_batch": "the same in batches of 100",
+    "stored_single": "single, all stored (`ingest.journal=all`)",
+    "stored_batch": "the same in batches of 100",
+}
 TABLE = """
-| messages | rate | CPU time of the node for each |
-|---|---|---|
-| single, 1 % match one of 1 000 rules | {mixed_single_rate} | {mixed_single_cpu:median} |
-| the same in batches of 100 | {mixed_batch_rate} | {mixed_batch_cpu:median} |
-| single, all stored (`ingest.journal=all`) | {stored_single_rate} | {stored_single_cpu:median} |
-| the same in batches of 100 | {stored_batch_rate} | {stored_batch_cpu:median} |
-"""
+| messages | rate | CPU time of the node for each | baseline |
+|---|---|---|---|
+""" + "".join(row(title, name) for name, title in ROWS.items())
 PART = Part("messages", "messages on one node", measure, TABLE)
