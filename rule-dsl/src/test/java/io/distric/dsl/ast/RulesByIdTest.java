@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the list of rules that shares its content with changed copies. */
@@ -92,6 +93,33 @@ final class RulesByIdTest {
     RuleDifference difference = RuleDifference.between(rules, changed);
     assertEquals(List.of(rule("r5000", 0)), difference.before());
     assertEquals(List.of(rule("r5000", 1)), difference.after());
+  }
+
+  @Test
+  void shouldReadOnlyTheEditedChunkAgainForALookup() {
+    // given
+    List<Rule> read = new ArrayList<>();
+    RuleLookup lookup =
+        new RuleLookup(
+            rule -> {
+              read.add(rule);
+              return Set.of("p" + rule.priority());
+            });
+    RulesById rules =
+        RulesById.of(IntStream.range(0, 10_000).mapToObj(i -> rule("r" + i, i % 7)).toList());
+    Set<String> wanted = Set.of("p1", "p5", "p9");
+    assertEquals(2_857, lookup.find(rules, wanted).count());
+    read.clear();
+
+    // when
+    RulesById changed = rules.with(List.of(rule("r5000", 9)), List.of("r4999"));
+    List<Rule> found = lookup.find(changed, wanted).toList();
+
+    // then
+    assertTrue(read.size() <= 512, read.size() + " rules were read");
+    Set<Integer> priorities = Set.of(1, 5, 9);
+    assertEquals(changed.stream().filter(it -> priorities.contains(it.priority())).toList(), found);
+    assertEquals(found, lookup.find(List.copyOf(changed), wanted).toList());
   }
 
   @Test

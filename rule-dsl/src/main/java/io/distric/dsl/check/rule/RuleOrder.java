@@ -5,6 +5,7 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.RuleLookup;
 import io.distric.dsl.check.condition.Atom;
 import io.distric.dsl.check.condition.AtomReader;
 import io.distric.dsl.check.condition.Conjunction;
@@ -50,6 +51,14 @@ public final class RuleOrder {
       Comparator.<Case>comparingInt(it -> -it.tests())
           .thenComparingInt(it -> it.rule().span().line())
           .thenComparing(it -> it.rule().id());
+
+  /** A prime, because priorities are often multiples of ten. */
+  private static final int BUCKETS = 31;
+
+  private static final RuleLookup BY_BUCKET = new RuleLookup(it -> Set.of(bucket(it.priority())));
+
+  private static final Function<Model, Stream<Rule>> STARTING_REPLIERS =
+      RuleLookup.passing(it -> replies(it) && Claims.started(it).isPresent());
 
   /** The changed rules that have no finding yet. */
   private final Set<String> open;
@@ -113,7 +122,8 @@ public final class RuleOrder {
         chains.put(edge.to(), chain);
       }
     }
-    Set<Integer> priorities = contested(model, own, chains);
+    List<Rule> peers = withPrioritiesOf(own, model);
+    Set<Integer> priorities = contested(peers, chains);
     Set<String> others = new HashSet<>(chains.keySet());
     if (declared.hasScores()) {
       Stream.concat(fresh.readers().stream(), fresh.setters().stream())
@@ -127,17 +137,18 @@ public final class RuleOrder {
     Set<String> stoppers = repliers.isEmpty() ? Set.of() : stoppers(model, chains);
     others.addAll(stoppers);
     List<Rule> read =
-        model.rules().stream()
-            .filter(
-                it ->
-                    it.enabled()
-                        && (priorities.contains(it.priority()) || others.contains(it.id())))
-            .filter(
-                it ->
-                    own.size() > EDITS_MAX
-                        || chains.containsKey(it.id())
-                        || !own.stream().allMatch(edit -> RuleCases.areApart(edit, it)))
-            .toList();
+        (others.isEmpty() ? peers : model.rules())
+            .stream()
+                .filter(
+                    it ->
+                        it.enabled()
+                            && (priorities.contains(it.priority()) || others.contains(it.id())))
+                .filter(
+                    it ->
+                        own.size() > EDITS_MAX
+                            || chains.containsKey(it.id())
+                            || !own.stream().allMatch(edit -> RuleCases.areApart(edit, it)))
+                .toList();
     Model expanded = Expansion.of(model.withRules(read));
     Set<String> changed = own.stream().map(Rule::id).collect(Collectors.toCollection(HashSet::new));
     chains.values().removeIf(chain -> chain.mode() != Chain.Mode.FIRST);
@@ -154,14 +165,33 @@ public final class RuleOrder {
     order.checkOverruled(withIds(rules, repliers), withIds(rules, stoppers), chains);
   }
 
+  private static List<Rule> withPrioritiesOf(List<Rule> own, Model model) {
+    Set<Integer> priorities = own.stream().map(Rule::priority).collect(Collectors.toSet());
+    Set<String> buckets = priorities.stream().map(RuleOrder::bucket).collect(Collectors.toSet());
+    return BY_BUCKET
+        .find(model.rules(), buckets)
+        .filter(it -> priorities.contains(it.priority()))
+        .toList();
+  }
+
+  /** Priorities share a few names, or the lookup would take memory for each rule. */
+  private static String bucket(int priority) {
+    return Integer.toString(priority % BUCKETS);
+  }
+
   /** The ids of all rules that reply; none unless one is changed, and one starts a workflow. */
   private static Set<String> repliersIfOneStarts(Model model, List<Rule> own) {
-    Predicate<Rule> replies =
-        it -> !it.shadow() && it.effects().stream().anyMatch(Effect.Reply.class::isInstance);
-    return own.stream().anyMatch(replies)
-            && model.rules().stream().filter(replies).anyMatch(it -> Claims.started(it).isPresent())
-        ? model.rules().stream().filter(replies).map(Rule::id).collect(Collectors.toSet())
+    return own.stream().anyMatch(RuleOrder::replies)
+            && STARTING_REPLIERS.apply(model).findAny().isPresent()
+        ? model.rules().stream()
+            .filter(RuleOrder::replies)
+            .map(Rule::id)
+            .collect(Collectors.toSet())
         : Set.of();
+  }
+
+  private static boolean replies(Rule rule) {
+    return !rule.shadow() && rule.effects().stream().anyMatch(Effect.Reply.class::isInstance);
   }
 
   /** The ids of the rules whose condition alone decides that they stop. */
@@ -237,20 +267,15 @@ public final class RuleOrder {
         .anyMatch(both::implies);
   }
 
-  /** The priorities of changed rules at which some rule can influence another one. */
-  private static Set<Integer> contested(Model model, List<Rule> own, Map<String, Chain> chains) {
-    Set<Integer> open =
-        own.stream().map(Rule::priority).collect(Collectors.toCollection(HashSet::new));
-    Set<Integer> contested = new HashSet<>();
-    for (Rule rule : model.rules()) {
-      if (open.contains(rule.priority())
-          && (chains.containsKey(rule.id())
-              || rule.effects().stream().anyMatch(RuleOrder::influences))) {
-        open.remove(rule.priority());
-        contested.add(rule.priority());
-      }
-    }
-    return contested;
+  /** The priorities at which one of these rules can influence another one. */
+  private static Set<Integer> contested(List<Rule> rules, Map<String, Chain> chains) {
+    return rules.stream()
+        .filter(
+            it ->
+                chains.containsKey(it.id())
+                    || it.effects().stream().anyMatch(RuleOrder::influences))
+        .map(Rule::priority)
+        .collect(Collectors.toSet());
   }
 
   private static boolean influences(Effect effect) {

@@ -4,7 +4,9 @@ import io.distric.catalog.ActiveCatalog;
 import io.distric.catalog.CatalogReference;
 import io.distric.command.Command;
 import io.distric.dsl.ast.Effect;
+import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.RuleLookup;
 import io.distric.dsl.match.WindowPlan;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsMachine;
@@ -18,6 +20,8 @@ import io.distric.verticle.running.RunningNamespace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +34,8 @@ import org.slf4j.LoggerFactory;
 final class FactsCreation {
 
   private static final Logger LOG = LoggerFactory.getLogger(FactsCreation.class);
+  private static final Function<Model, Stream<Rule>> REPLIERS =
+      RuleLookup.passing(rule -> rule.effects().stream().anyMatch(Effect.Reply.class::isInstance));
 
   private final FactsMachine machine;
   private final GroupSpec spec;
@@ -41,7 +47,7 @@ final class FactsCreation {
   /** Has the id of the cluster, because a restored cluster has other members. */
   private final String key;
 
-  /** Keeps the last answer, because finding it reads all rules. */
+  /** Keeps the last answer, because each message can ask for it. */
   private volatile Need need = new Need(-1, false);
 
   private record Need(long catalogVersion, boolean needed) {}
@@ -103,17 +109,8 @@ final class FactsCreation {
 
   private static boolean needsLog(ActiveCatalog catalog) {
     WindowPlan plan = catalog.matcher().windows();
-    return !plan.isEmpty() || !plan.liveTables().isEmpty() || hasReplies(catalog);
-  }
-
-  private static boolean hasReplies(ActiveCatalog catalog) {
-    for (Rule rule : catalog.model().rules()) {
-      for (Effect effect : rule.effects()) {
-        if (effect instanceof Effect.Reply) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return !plan.isEmpty()
+        || !plan.liveTables().isEmpty()
+        || REPLIERS.apply(catalog.model()).findAny().isPresent();
   }
 }

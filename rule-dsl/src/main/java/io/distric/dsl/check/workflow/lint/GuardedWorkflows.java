@@ -30,7 +30,7 @@ public final class GuardedWorkflows {
   public static Map<String, String> of(Model model) {
     GuardedWorkflows found = new GuardedWorkflows(model);
     SenderTests tests = new SenderTests(model);
-    model.rules().forEach(rule -> found.addStarts(rule, tests));
+    tests.candidates(model).forEach(rule -> found.addStarts(rule, tests));
     found.workflows.values().forEach(found::addStartsAfterApprovals);
     found.guards.keySet().removeIf(id -> found.find(id).isEmpty() || found.allowed(id).isPresent());
     return Map.copyOf(found.guards);

@@ -4,12 +4,15 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
+import io.distric.dsl.ast.RuleLookup;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.EndpointSettings;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the calls of {@code from_endpoint} and {@code from_role} on which a rule relies. */
@@ -17,6 +20,16 @@ final class SenderTests {
 
   /** The role that each sender of messages has, and that thus guards nothing. */
   static final String CLIENT = "client";
+
+  private static final Set<String> TESTS = Set.of("from_endpoint", "from_role");
+
+  /** Finds rules by the functions and macros that they call, and by the type of their messages. */
+  private static final RuleLookup BY_USES =
+      new RuleLookup(
+          rule -> Stream.concat(Calls.names(rule).stream(), rule.on().stream()).toList());
+
+  /** The tests, and the macros and types of messages that can bring one into a rule. */
+  private final Set<String> names = new HashSet<>(TESTS);
 
   private final Map<String, Expr> macros = new HashMap<>();
   private final Map<String, Expr> matches = new HashMap<>();
@@ -29,13 +42,27 @@ final class SenderTests {
   SenderTests(Model model) {
     model.macros().forEach(macro -> macros.put(macro.name(), macro.body()));
     model.schemas().forEach(it -> it.match().ifPresent(match -> matches.put(it.name(), match)));
-    for (Rule rule : model.rules()) {
+    macros.keySet().stream().filter(it -> hasTest(macros.get(it))).forEach(names::add);
+    for (Rule rule : candidates(model)) {
       if (rule.on().isPresent()
           && rule.effects().stream().anyMatch(Effect.Stop.class::isInstance)
           && inConditions(rule, false).findAny().isPresent()) {
         gates.merge(rule.on().get(), rule, (a, b) -> a.priority() >= b.priority() ? a : b);
       }
     }
+    names.addAll(gates.keySet());
+    matches.keySet().stream().filter(it -> hasTest(matches.get(it))).forEach(names::add);
+  }
+
+  /** Returns the rules that can rely on a test. No other rule does. */
+  List<Rule> candidates(Model model) {
+    return BY_USES.find(model.rules(), names).toList();
+  }
+
+  private boolean hasTest(Expr expr) {
+    return Calls.in(expr).stream()
+        .map(Expr.Call::function)
+        .anyMatch(it -> TESTS.contains(it) || macros.containsKey(it) && hasTest(macros.get(it)));
   }
 
   /** Names the first test of a rule. */
@@ -85,7 +112,7 @@ final class SenderTests {
       return in(body, positive, List.of());
     }
     boolean isTest =
-        List.of("from_endpoint", "from_role").contains(call.function())
+        TESTS.contains(call.function())
             && !EndpointSettings.argument("from_role", call).equals(Optional.of(CLIENT));
     return positive && isTest ? Stream.of(call) : Stream.empty();
   }
