@@ -3,13 +3,21 @@ package io.distric.dsl.ast;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.RandomAccess;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,5 +161,55 @@ public final class RulesById extends AbstractList<Rule> implements RandomAccess 
   @Override
   public int size() {
     return starts[chunks.length];
+  }
+
+  /**
+   * Finds rules by keys, such as the functions that they call. It reads each chunk only once, so a
+   * search after an edit is fast. Keep it in a constant. Can be called on any thread.
+   */
+  public static final class Lookup {
+
+    private static final Set<String> PASSED = Set.of("passed");
+
+    private final Function<Rule, Collection<String>> keys;
+
+    /** For each chunk that is still in use: the positions of the rules with each key. */
+    private final Map<Rule[], Map<String, BitSet>> positions =
+        Collections.synchronizedMap(new WeakHashMap<>());
+
+    /** The function must always return the same keys for a rule. */
+    public Lookup(Function<Rule, Collection<String>> keys) {
+      this.keys = keys;
+    }
+
+    /** Returns a search for the rules that pass a test. Keep it in a constant. */
+    public static Function<Model, Stream<Rule>> passing(Predicate<Rule> test) {
+      Lookup lookup = new Lookup(rule -> test.test(rule) ? PASSED : Set.of());
+      return model -> lookup.find(model.rules(), PASSED);
+    }
+
+    /** Returns the rules that have one of the wanted keys, in the order of the list. */
+    public Stream<Rule> find(List<Rule> rules, Set<String> wanted) {
+      return rules instanceof RulesById chunked
+          ? Arrays.stream(chunked.chunks).flatMap(chunk -> find(chunk, wanted))
+          : rules.stream().filter(rule -> keys.apply(rule).stream().anyMatch(wanted::contains));
+    }
+
+    private Stream<Rule> find(Rule[] chunk, Set<String> wanted) {
+      Map<String, BitSet> byKey = positions.computeIfAbsent(chunk, this::read);
+      BitSet found = new BitSet();
+      wanted.stream().filter(byKey::containsKey).map(byKey::get).forEach(found::or);
+      return found.stream().mapToObj(position -> chunk[position]);
+    }
+
+    private Map<String, BitSet> read(Rule[] chunk) {
+      Map<String, BitSet> byKey = new HashMap<>();
+      for (int i = 0; i < chunk.length; i++) {
+        for (String key : keys.apply(chunk[i])) {
+          byKey.computeIfAbsent(key, _ -> new BitSet()).set(i);
+        }
+      }
+      return byKey;
+    }
   }
 }

@@ -99,8 +99,8 @@ final class RulesByIdTest {
   void shouldReadOnlyTheEditedChunkAgainForALookup() {
     // given
     List<Rule> read = new ArrayList<>();
-    RuleLookup lookup =
-        new RuleLookup(
+    RulesById.Lookup lookup =
+        new RulesById.Lookup(
             rule -> {
               read.add(rule);
               return Set.of("p" + rule.priority());

@@ -5,7 +5,7 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
-import io.distric.dsl.ast.RuleLookup;
+import io.distric.dsl.ast.RulesById;
 import io.distric.dsl.check.condition.Atom;
 import io.distric.dsl.check.condition.AtomReader;
 import io.distric.dsl.check.condition.Conjunction;
@@ -55,10 +55,11 @@ public final class RuleOrder {
   /** A prime, because priorities are often multiples of ten. */
   private static final int BUCKETS = 31;
 
-  private static final RuleLookup BY_BUCKET = new RuleLookup(it -> Set.of(bucket(it.priority())));
+  private static final RulesById.Lookup BY_BUCKET =
+      new RulesById.Lookup(it -> Set.of(bucket(it.priority())));
 
   private static final Function<Model, Stream<Rule>> STARTING_REPLIERS =
-      RuleLookup.passing(it -> replies(it) && Claims.started(it).isPresent());
+      RulesById.Lookup.passing(it -> replies(it) && Claims.started(it).isPresent());
 
   /** The changed rules that have no finding yet. */
   private final Set<String> open;
@@ -174,7 +175,7 @@ public final class RuleOrder {
         .toList();
   }
 
-  /** Priorities share a few names, or the lookup would take memory for each rule. */
+  /** Priorities share a few keys, or the lookup would take memory for each rule. */
   private static String bucket(int priority) {
     return Integer.toString(priority % BUCKETS);
   }

@@ -6,7 +6,7 @@ import io.distric.command.Command;
 import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
-import io.distric.dsl.ast.RuleLookup;
+import io.distric.dsl.ast.RulesById;
 import io.distric.dsl.match.WindowPlan;
 import io.distric.facts.FactsLog;
 import io.distric.facts.FactsMachine;
@@ -35,7 +35,8 @@ final class FactsCreation {
 
   private static final Logger LOG = LoggerFactory.getLogger(FactsCreation.class);
   private static final Function<Model, Stream<Rule>> REPLIERS =
-      RuleLookup.passing(rule -> rule.effects().stream().anyMatch(Effect.Reply.class::isInstance));
+      RulesById.Lookup.passing(
+          rule -> rule.effects().stream().anyMatch(Effect.Reply.class::isInstance));
 
   private final FactsMachine machine;
   private final GroupSpec spec;
@@ -47,7 +48,7 @@ final class FactsCreation {
   /** Has the id of the cluster, because a restored cluster has other members. */
   private final String key;
 
-  /** Keeps the last answer, because each message can ask for it. */
+  /** Keeps the last answer, because the upkeep asks several times a second. */
   private volatile Need need = new Need(-1, false);
 
   private record Need(long catalogVersion, boolean needed) {}

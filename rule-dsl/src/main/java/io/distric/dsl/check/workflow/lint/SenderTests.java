@@ -4,7 +4,7 @@ import io.distric.dsl.ast.Effect;
 import io.distric.dsl.ast.Expr;
 import io.distric.dsl.ast.Model;
 import io.distric.dsl.ast.Rule;
-import io.distric.dsl.ast.RuleLookup;
+import io.distric.dsl.ast.RulesById;
 import io.distric.dsl.expand.Calls;
 import io.distric.dsl.expand.EndpointSettings;
 import java.util.HashMap;
@@ -24,8 +24,8 @@ final class SenderTests {
   private static final Set<String> TESTS = Set.of("from_endpoint", "from_role");
 
   /** Finds rules by the functions and macros that they call, and by the type of their messages. */
-  private static final RuleLookup BY_USES =
-      new RuleLookup(
+  private static final RulesById.Lookup BY_USES =
+      new RulesById.Lookup(
           rule -> Stream.concat(Calls.names(rule).stream(), rule.on().stream()).toList());
 
   /** The tests, and the macros and types of messages that can bring one into a rule. */
@@ -42,7 +42,10 @@ final class SenderTests {
   SenderTests(Model model) {
     model.macros().forEach(macro -> macros.put(macro.name(), macro.body()));
     model.schemas().forEach(it -> it.match().ifPresent(match -> matches.put(it.name(), match)));
-    macros.keySet().stream().filter(it -> hasTest(macros.get(it))).forEach(names::add);
+    boolean hasGrown = true;
+    while (hasGrown) {
+      hasGrown = names.addAll(callers(macros));
+    }
     for (Rule rule : candidates(model)) {
       if (rule.on().isPresent()
           && rule.effects().stream().anyMatch(Effect.Stop.class::isInstance)
@@ -50,8 +53,8 @@ final class SenderTests {
         gates.merge(rule.on().get(), rule, (a, b) -> a.priority() >= b.priority() ? a : b);
       }
     }
+    names.addAll(callers(matches));
     names.addAll(gates.keySet());
-    matches.keySet().stream().filter(it -> hasTest(matches.get(it))).forEach(names::add);
   }
 
   /** Returns the rules that can rely on a test. No other rule does. */
@@ -59,10 +62,14 @@ final class SenderTests {
     return BY_USES.find(model.rules(), names).toList();
   }
 
-  private boolean hasTest(Expr expr) {
-    return Calls.in(expr).stream()
-        .map(Expr.Call::function)
-        .anyMatch(it -> TESTS.contains(it) || macros.containsKey(it) && hasTest(macros.get(it)));
+  /** Returns the keys of the expressions that call one of the names. */
+  private List<String> callers(Map<String, Expr> bodies) {
+    return bodies.entrySet().stream()
+        .filter(
+            it ->
+                Calls.in(it.getValue()).stream().map(Expr.Call::function).anyMatch(names::contains))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** Names the first test of a rule. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.distric.dsl.ast.Model;
+import io.distric.dsl.ast.RulesById;
 import io.distric.dsl.read.ReadResult;
 import io.distric.dsl.read.SourceReader;
 import io.distric.dsl.source.SourceText;
@@ -36,6 +37,8 @@ final class GuardedWorkflowsTest {
           """
           rule r { when from_endpoint("e") and n > 1 run pay }                       | book pay
           rule r { when signed() run book }                                          | book
+          macro a = b() macro b = not signed() rule r { when not a() run book }      | book
+          message M match signed() { n: int } rule r { on M run book }               | book
           rule r { on Signed run book }                                              | book
           rule r { let good = from_role("bank") when good run book }                 | book
           rule g { on Plain priority 9 when not signed() stop } rule r { on Plain run book } | book
@@ -55,9 +58,11 @@ final class GuardedWorkflowsTest {
           rule r { on Signed run w } workflow w { allow { start: ["client"] } workflow p: book } | ''
           """)
   void shouldCloseTheWorkflowsBehindAGuard(String more, String closed) {
-    var found = new TreeSet<>(GuardedWorkflows.of(read(CATALOG + more)).keySet());
+    Model model = read(CATALOG + more);
 
-    assertEquals(closed, String.join(" ", found));
+    for (Model form : List.of(model, model.withRules(RulesById.of(model.rules())))) {
+      assertEquals(closed, String.join(" ", new TreeSet<>(GuardedWorkflows.of(form).keySet())));
+    }
   }
 
   @Test
