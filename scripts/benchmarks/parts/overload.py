@@ -135,6 +135,8 @@ class Clients:
         before = self.sample(0, WARM_SECONDS - 1)
         floods = [self.sample(it * before.work.rate, WARM_SECONDS) for it in FACTORS]
         after = self.sample(0, WARM_SECONDS - 1)
+        if floods[0].report.sent_rate < after.work.rate and not self._run.options.quick:
+            raise BenchmarkError("the nodes were not warm, so they had no overload; use --long")
         for factor, flood in zip(FACTORS, floods, strict=True):
             record(self._run, f"warm_{factor}", [before, after], flood)
         if self._cluster.workflow_log()["term"] != term and not self._run.options.quick:
