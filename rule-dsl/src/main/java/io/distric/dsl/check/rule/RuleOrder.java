@@ -116,13 +116,7 @@ public final class RuleOrder {
     if (own.isEmpty()) {
       return;
     }
-    Map<String, Chain> chains = new HashMap<>();
-    for (Chain chain : model.chains()) {
-      for (Chain.Edge edge : chain.edges()) {
-        chains.put(edge.from(), chain);
-        chains.put(edge.to(), chain);
-      }
-    }
+    Map<String, Chain> chains = chainsByRule(model);
     List<Rule> peers = withPrioritiesOf(own, model);
     Set<Integer> priorities = contested(peers, chains);
     Set<String> others = new HashSet<>(chains.keySet());
@@ -164,6 +158,17 @@ public final class RuleOrder {
         .collect(Collectors.groupingBy(Rule::priority, TreeMap::new, Collectors.toList()))
         .forEach((_, tied) -> order.claims.ofTied(tied, chains).forEach(order::check));
     order.checkOverruled(withIds(rules, repliers), withIds(rules, stoppers), chains);
+  }
+
+  private static Map<String, Chain> chainsByRule(Model model) {
+    Map<String, Chain> chains = new HashMap<>();
+    for (Chain chain : model.chains()) {
+      for (Chain.Edge edge : chain.edges()) {
+        chains.put(edge.from(), chain);
+        chains.put(edge.to(), chain);
+      }
+    }
+    return chains;
   }
 
   private static List<Rule> withPrioritiesOf(List<Rule> own, Model model) {
