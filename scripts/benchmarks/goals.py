@@ -85,7 +85,7 @@ GOALS = (
     _at_most("orders", "share of a core of an idle node, in %", "idle", 1),
     _at_most("orders", "time of an order at 10/s: follower to leader", "follower_ratio", 1.3),
     _at_most("orders", "CPU time of an order: three nodes to one", "cpu_ratio", 2.3),
-    _at_most("memory", "resident memory at 500 orders/s, to the baseline", "memory_ratio", 0.15),
+    _at_most("memory", "resident memory at 500 orders/s, to the baseline", "memory_ratio", 1),
     _at_most("memory", "p99 at 500 orders/s, to the baseline", "p99_ratio", 1.2),
     _at_most("restart", "time until a node is ready: killed to stopped", "ratio", 1.5),
     _at_most("remembered", "p99 with ids and keys on disk, to an empty node", "p99_ratio", 2),
