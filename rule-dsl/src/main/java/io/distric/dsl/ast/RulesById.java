@@ -174,6 +174,7 @@ public final class RulesById extends AbstractList<Rule> implements RandomAccess 
     private final Function<Rule, Collection<String>> keys;
 
     /** For each chunk that is still in use: the positions of the rules with each key. */
+    @SuppressWarnings("UndefinedEquals") // lists share a chunk, so its identity is the key
     private final Map<Rule[], Map<String, BitSet>> positions =
         Collections.synchronizedMap(new WeakHashMap<>());
 
